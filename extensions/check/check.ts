@@ -30,6 +30,7 @@ import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
 import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
 import { knownSecrets } from '../../platform/secrets/secrets.ts';
+import { envFilesLoadedBy } from '../../platform/secrets/env-files.ts';
 
 /** The arguments of the `check` command. */
 export interface CheckRequest {
@@ -66,6 +67,7 @@ interface Source {
 export async function check(request: CheckRequest, host: Host): Promise<CheckReport> {
   const path = request.system ?? USUAL_SYSTEM;
   knownSecrets().addFolder(host.directory);
+  for (const file of envFilesLoadedBy(request.tests.join(' '), host.directory)) knownSecrets().addFile(file);
   const accepted = readAcceptFile(acceptFileOf(path), host.directory);
   expectWritable(resolve(host.directory, request.out));
   const { inPlace } = request;

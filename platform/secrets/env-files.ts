@@ -1,12 +1,17 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import type { Dirent } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { parse } from 'dotenv';
 import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { ancestorsOf } from '../../reports/paths.ts';
 
 const ENV_FILE = /^\.env(?:rc|[._-].*)?$|\.env(?:\.local)?$|^\.dev\.vars$/;
 const SOURCE_FILE = /\.(?:[cm]?[jt]sx?|go|sql|prisma)$|^package\.json$/;
+/** Matches other names of files whose lines may be variables. */
+const SETTINGS_FILE = /^(?:env|\.?secrets?|\.?credentials)(?:\.[\w.-]+)?$/;
+/** Matches the arguments with which a script loads an env file. */
+const LOADED =
+  /(?:--env-file(?:-if-exists)?[= ]|dotenv_config_path=|(?:dotenv|env-cmd|dotenvx run) -[ef] )([\w./-]+)/gi;
 const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
 
 /** Matches the folders that hold no settings of the project. */
@@ -74,16 +79,28 @@ export function envFilesIn(folder: string): readonly string[] {
   return filesBelow(folder, 0, isEnvFile);
 }
 
-/** Returns the env files in and below a folder, and those in its parents up to the root of its repository. */
+/** Returns the env files in and below a folder, in its parents up to the root of its repository, and of its scripts. */
 export function envFilesAround(folder: string): readonly string[] {
   const folders = ancestorsOf(folder);
   const repository = folders.slice(0, -1).findIndex((each) => existsSync(join(each, '.git')));
   // Without a repository, the root of a workspace is usually two levels above its packages.
   const above = folders.slice(1, 1 + (repository < 0 ? 2 : repository));
-  return [...filesBelow(folder, MAX_DEPTH, isEnvFile), ...above.flatMap(envFilesIn)];
+  const isWanted = (name: string): boolean =>
+    isEnvFile(name) || (SETTINGS_FILE.test(name) && !SOURCE_FILE.test(name));
+  const scripts = smallFile(join(folder, 'package.json')).toString();
+  return [
+    ...filesBelow(folder, MAX_DEPTH, isWanted),
+    ...above.flatMap(envFilesIn),
+    ...envFilesLoadedBy(scripts, folder),
+  ];
 }
 
-/** Whether the source code in or below a folder has a word, which consists of letters. */
+/** Returns the env files that the commands in a text load, if they run in `folder`. */
+export function envFilesLoadedBy(commands: string, folder: string): readonly string[] {
+  return Array.from(commands.matchAll(LOADED), ([, path = '']) => resolve(folder, path));
+}
+
+/** Whether the source code in or below a folder has a word, which consists of letters and underscores. */
 export function isWordOfProject(word: string, folder: string): boolean {
   const pattern = new RegExp(`\\b${word}\\b`);
   return filesBelow(folder, MAX_DEPTH, (name) => SOURCE_FILE.test(name)).some((file) =>

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+
 type Form = readonly [name: string, encode: (secret: string) => string];
 
 const json = (text: string): string => JSON.stringify(text).slice(1, -1);
@@ -55,6 +57,8 @@ export const FORMS: ReadonlyMap<string, (secret: string) => string> = new Map([
   ['lines', (text) => text.replaceAll('\\n', '\n')],
   ['lower', (text) => (text.length < 12 ? text : text.toLowerCase())],
   ['hex', hex],
+  // Services store API keys like this.
+  ['sha256', (text) => createHash('sha256').update(text).digest('hex')],
   ['buffer', (text) => hex(text).replace(/..(?!$)/g, '$& ')],
   ['bytes', (text) => Buffer.from(text).join(',')],
   ['base64', (text) => base64(text, 0, 'base64')],

@@ -16,6 +16,8 @@ const listed = (known: KnownSecrets) =>
 
 it.each([
   ['API_KEY=hunter2', { API_KEY: 'hunter2' }],
+  ['KEYRING_PASSWORD=hunter2', { KEYRING_PASSWORD: 'hunter2' }],
+  ['AUTH_HEADER=Bearer hunter-2', { AUTH_HEADER: 'Bearer hunter-2', 'AUTH_HEADER.2': 'hunter-2' }],
   ['DB_PWD=sunshine', { DB_PWD: 'sunshine' }],
   ['PIN_SECRET=471108', { PIN_SECRET: '471108' }],
   ['DB=postgres://ann:p%40ss-1@db/shop', { 'DB.password': 'p@ss-1', 'DB.password.escaped': 'p%40ss-1' }],
@@ -41,6 +43,9 @@ it.each([
 it.each([
   'POSTGRES_PASSWORD=postgres',
   'API_KEY=1234',
+  'KEYCLOAK_CLIENT=shop-api',
+  'SORT_KEY=created_at',
+  'WEBHOOK_URL=http://shop/notifications',
   'TOKEN_TTL=86400000000',
   'REFRESH_TOKEN=3600000',
   'KEY_FILE=/etc/shop/key.pem',
@@ -56,7 +61,7 @@ it.each([
   const known = secretsOf({
     '.env': line,
     '.env.example': 'JWT_SECRET=as-in-the-example',
-    'db/schema.sql': 'create table orders ()',
+    'db/schema.sql': 'create table orders (created_at date)',
   });
   expect(listed(known)).toEqual({});
 });
@@ -77,6 +82,16 @@ it('finds env files in subfolders, but not in packages', () => {
     'apps/api/.env.local': 'A_KEY=first-1',
     'config/prod.env': 'B_KEY=second-2',
     'node_modules/x/.env': 'C_KEY=third-3',
+  });
+  expect(listed(known)).toEqual({ A_KEY: 'first-1', B_KEY: 'second-2' });
+});
+
+it('finds the env files that scripts load, and files that are named for secrets', () => {
+  const scripts = { test: 'node --env-file=test.conf --test' };
+  const known = secretsOf({
+    'package.json': { scripts },
+    'test.conf': 'A_KEY=first-1',
+    'config/secrets.txt': 'B_KEY=second-2',
   });
   expect(listed(known)).toEqual({ A_KEY: 'first-1', B_KEY: 'second-2' });
 });

@@ -9,15 +9,15 @@ import {
   smallFile,
 } from './env-files.ts';
 import { Masker } from './markers.ts';
-import { mayNameSecretFile, partsOf, secretsIn } from './recognise.ts';
-import type { Variables } from './recognise.ts';
+import { mayNameSecretFile, partsOf, secretsAmong } from './recognise.ts';
+import type { Part, Variables } from './recognise.ts';
 import type { Secret } from './secret-finder.ts';
 
 /** The environment or an env file. */
 interface Source {
   /** `environment`, or the file's path from the project's folder. */
   readonly name: string;
-  readonly variables: Variables;
+  readonly parts: readonly Part[];
   readonly isExample: boolean;
   /** Whether a later command would not find it without its name. */
   readonly isHidden: boolean;
@@ -27,19 +27,19 @@ const ENVIRONMENT = 'environment';
 const MAX_KEY_BYTES = 8192;
 
 /** Matches a value that may be an ordinary word of the project, such as the name of a table. */
-const WORD = /^[a-z]{1,12}$/i;
+const WORD = /^[a-z_]{1,16}$/i;
 
 /** Replaces the characters that a marker cannot have. */
 const inMarker = (name: string): string => name.replace(/\\/g, '/').replace(/[^\w./-]/g, '_');
 
-/** Adds the content of the key files that variables name, from `folder`, as `NAME.content`. */
-function withKeyFiles(variables: Variables, folder: string): Variables {
+/** Returns the parts of variables. The content of a key file that one names, from `folder`, is `NAME.content`. */
+function partsIn(variables: Variables, folder: string): readonly Part[] {
   const contents = Object.entries(variables)
     .filter(([name, value]) => mayNameSecretFile(name, value))
     .map(([name, value]) => [`${name}.content`, smallFile(resolve(folder, value))] as const)
     .filter(([, bytes]) => bytes.length <= MAX_KEY_BYTES && isUtf8(bytes))
     .map(([name, bytes]) => [name, bytes.toString().trim()] as const);
-  return { ...variables, ...Object.fromEntries(contents) };
+  return [...Object.entries(variables), ...contents].flatMap(([name, value]) => partsOf(name, value));
 }
 
 /** The secrets of one project: those of the environment, and those of its private env files. */
@@ -47,7 +47,7 @@ export class KnownSecrets {
   private readonly directory: string;
   private readonly environment: () => Readonly<Record<string, string | undefined>>;
   /** The variables of the env files by their path. */
-  private readonly files = new Map<string, Variables>();
+  private readonly files = new Map<string, readonly Part[]>();
   /** The files that a system names. Programs get their values, and not those of the environment. */
   private readonly named = new Set<string>();
   /** The files that a search has found. */
@@ -102,16 +102,16 @@ export class KnownSecrets {
   }
 
   private read(file: string): void {
-    this.files.set(file, withKeyFiles(parseEnvFile(smallFile(file)), dirname(file)));
+    this.files.set(file, partsIn(parseEnvFile(smallFile(file)), dirname(file)));
     this.cached = {};
   }
 
   /** The sources in the order in which a name is looked up. */
   private sources(): readonly Source[] {
     const files = [...this.files]
-      .map(([file, variables]) => ({
+      .map(([file, parts]) => ({
         name: inMarker(relative(this.directory, file)),
-        variables,
+        parts,
         isExample: isExampleFile(file),
         isHidden: !this.found.has(file),
         isNamed: this.named.has(file),
@@ -122,7 +122,7 @@ export class KnownSecrets {
       ...own.filter(({ isNamed }) => isNamed),
       {
         name: ENVIRONMENT,
-        variables: withKeyFiles(this.ofEnvironment, this.directory),
+        parts: partsIn(this.ofEnvironment, this.directory),
         isExample: false,
         isHidden: false,
       },
@@ -134,20 +134,16 @@ export class KnownSecrets {
   /** Returns all secrets. A name is followed by its source, as in `API_KEY@.env.test`, if it is not enough to find the value. */
   all(): readonly Secret[] {
     const sources = this.sources();
-    const partsIn = (isExample: boolean): Secret[] =>
-      sources
-        .filter((source) => source.isExample === isExample)
-        .flatMap(({ variables }) =>
-          Object.entries(variables).flatMap(([name, value]) => partsOf(name, value)),
-        );
-    const published = new Set(partsIn(true).map(({ value }) => value));
+    const partsOfAll = (isExample: boolean): readonly Part[] =>
+      sources.filter((source) => source.isExample === isExample).flatMap(({ parts }) => parts);
+    const published = new Set(partsOfAll(true).map(({ value }) => value));
     const valuesByName = new Map<string, Set<string>>();
-    for (const { name, value } of partsIn(false))
+    for (const { name, value } of partsOfAll(false))
       valuesByName.set(name, (valuesByName.get(name) ?? new Set()).add(value));
     return sources
       .filter(({ isExample }) => !isExample)
       .flatMap((source) =>
-        secretsIn(source.variables, source.name === ENVIRONMENT ? ENVIRONMENT : 'file')
+        secretsAmong(source.parts, source.name === ENVIRONMENT ? ENVIRONMENT : 'file')
           .filter(({ value }) => !published.has(value))
           .filter(
             ({ value }) =>
@@ -172,14 +168,14 @@ export class KnownSecrets {
     if (source !== ENVIRONMENT && !this.files.has(resolve(this.directory, source)))
       this.read(resolve(this.directory, source));
     this.cached.values ??= new Map(
-      [...this.sources()].reverse().flatMap((each) =>
-        Object.entries(each.variables)
-          .flatMap(([variable, value]) => partsOf(variable, value))
-          .flatMap((part) => [
+      [...this.sources()]
+        .reverse()
+        .flatMap((each) =>
+          each.parts.flatMap((part) => [
             [inMarker(part.name), part.value] as const,
             [`${inMarker(part.name)}@${each.name}`, part.value] as const,
           ]),
-      ),
+        ),
     );
     const { values } = this.cached;
     // A new password may have nothing to escape.

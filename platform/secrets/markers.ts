@@ -46,19 +46,22 @@ function mapPieces(text: string, map: (piece: string) => string): string {
 
 /** Replaces secrets with markers. */
 export class Masker {
+  /** Whether there is nothing to replace. */
+  readonly isEmpty: boolean;
   private readonly secrets: readonly Secret[];
   private readonly finder: SecretFinder;
   /** The name of the secret that has made a signature, or null if none has. */
   private readonly signers = new Map<string, string | null>();
 
   constructor(secrets: readonly Secret[]) {
+    this.isEmpty = secrets.length === 0;
     this.secrets = secrets;
     this.finder = new SecretFinder(secrets);
   }
 
   /** Returns a text without secrets. Markers that it already has stay as they are. */
   mask(text: string, cuts: Cuts): string {
-    if (this.secrets.length === 0 || text.length < MIN_TEXT_LENGTH) return text;
+    if (this.isEmpty || text.length < MIN_TEXT_LENGTH) return text;
     const signed = this.withoutSignatures(text);
     if (!signed.includes(MARKER_START)) return this.maskPiece(signed, cuts);
     const pieces = signed.split(AT_MARKERS);

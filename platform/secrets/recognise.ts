@@ -11,15 +11,15 @@ export interface Part {
 }
 
 const SECRET_NAME =
-  /SECRET|PASS|(?:_|^)PW$|.PWD$|KEY|TOKEN|CREDENTIAL|SALT|PEPPER|DSN|AUTH(?:ORIZATION)?$|(?:^|_)(?:SIG|SIGNATURE|PAT|JWT|BEARER|COOKIE)$/i;
+  /SECRET|PASS(?!PORT|ENGER)|.PWD$|KEY(?!BOARD|CLOAK|MAP|RING|SPACE|WORD)|TOKEN|CREDENTIAL|SALT|PEPPER|DSN|AUTH(?:ORIZATION)?$|(?:^|_)(?:PW|PIN|SIG|SIGNATURE|HMAC|PAT|JWT|BEARER|COOKIE)$/i;
 
 /** Matches the names of settings that only concern a secret, such as `TOKEN_TTL`, and names that only resemble one. */
 const SETTING_NAME =
-  /_(?:TTL|EXPIR\w*|LIFETIME|TIMEOUT|MS|SECONDS|AGE|LENGTH|ROUNDS|FILE|PATH|DIR|NAME|HEADER|PREFIX|TYPE|ALG|ALGORITHM|ISSUER|AUDIENCE|HOST|REALM|REGION|ENABLED)$|^OLDPWD$|^GIT_CONFIG_KEY_|ASKPASS$|KEYBOARD|KEYMAP|KEYRING|KEYWORD|KEYSPACE/i;
+  /_(?:TTL|EXPIR\w*|LIFETIME|TIMEOUT|MS|SECONDS|AGE|LENGTH|ROUNDS|FILE|PATH|DIR|NAME|HEADER|PREFIX|TYPE|ALG|ALGORITHM|ISSUER|AUDIENCE|HOST|REALM|REGION|ENABLED)$|^OLDPWD$|^GIT_CONFIG_KEY_|ASKPASS$/i;
 
 /** Matches the beginnings that issuers give their credentials. */
 const ISSUED =
-  /^(?:[sr]k[_-](?:live|test|proj|ant)[_-]|whsec_|gh[opsu]_|github_pat_|glpat-|xox[abp]-|AKIA|eyJ.*\.eyJ|-----BEGIN [A-Z ]*PRIVATE)/;
+  /^(?:(?:Bearer|Basic) \S{8}|[sr]k[_-](?:live|test|proj|ant)[_-]|whsec_|gh[opsu]_|github_pat_|glpat-|xox[abp]-|AKIA|eyJ.*\.eyJ|-----BEGIN [A-Z ]*PRIVATE)/;
 
 const KEY_FILE = /^[\w./\\:-]+\.(?:pem|key|json|txt|p8|p12)$/;
 const URL_START = /^(?:jdbc:)?[a-z][\w+.-]*:\/\//i;
@@ -57,9 +57,9 @@ export function mayNameSecretFile(name: string, value: string): boolean {
 function looksRandom(text: string): boolean {
   return (
     text.length >= MIN_RANDOM_LENGTH &&
-    /^[\w+/=.~-]+$/.test(text) &&
+    /^[\w+/=.:~-]+$/.test(text) &&
     // A host name, a version or a path has digits as well.
-    !/^[a-z\d-]+(?:\.[a-z\d-]+)+$|^\.{0,2}(?:\/[a-z\d._-]+)+\/?$/.test(text) &&
+    !/^[a-z\d-]+(?:\.[a-z\d-]+)+(?::\d+)?$|^\.{0,2}(?:\/[a-z\d._-]+)+\/?$/.test(text) &&
     (text.match(/[a-z]\d|\d[a-z]/gi) ?? []).length >= 3
   );
 }
@@ -105,11 +105,12 @@ export function partsOf(variable: string, value: string): readonly Part[] {
     const segments = path.split('/');
     const isHook = /^https?:/.test(value) && /HOOK|SECRET/i.test(variable);
     for (const [at, segment] of segments.entries()) {
-      const isToken = isHook && at === segments.length - 1 && segment.length >= MIN_RANDOM_LENGTH;
+      const isLong = segment.length >= (/\d/.test(segment) ? MIN_ITEM_LENGTH : MIN_RANDOM_LENGTH);
+      const isToken = isHook && at === segments.length - 1 && isLong;
       if (segment !== '') add(`path${at}`, segment, isToken);
     }
   }
-  for (const [, key, text = '', field, literal = ''] of value.matchAll(SETTING)) {
+  for (const [, key, text = '', field, literal = ''] of /[="]/.test(value) ? value.matchAll(SETTING) : []) {
     if (key !== undefined) addEscaped(key, text, isSecretName(key) || /^pwd$/i.test(key));
     else if (field !== undefined) add(field, unquoted(literal), isSecretName(field));
   }
@@ -124,11 +125,10 @@ export function partsOf(variable: string, value: string): readonly Part[] {
 }
 
 /**
- * Returns the secrets among variables. In a private file, a value that looks generated is one under any name. In the
+ * Returns the secrets among the parts of one source's variables. In a private file, a value that looks generated is one under any name. In the
  * environment it is not, because that has the ids of commits and sessions.
  */
-export function secretsIn(variables: Variables, source: 'file' | 'environment'): readonly Part[] {
-  const parts = Object.entries(variables).flatMap(([name, value]) => partsOf(name, value));
+export function secretsAmong(parts: readonly Part[], source: 'file' | 'environment'): readonly Part[] {
   // The password of a development database often equals the name of its user or of the database.
   const names = new Set(
     parts
@@ -139,8 +139,8 @@ export function secretsIn(variables: Variables, source: 'file' | 'environment'):
       .filter((value) => !looksRandom(value)),
   );
   return parts.filter(
-    ({ name, value, isNamedSecret }) =>
-      (isNamedSecret || (source === 'file' && !SETTING_NAME.test(name) && looksRandom(value))) &&
+    ({ value, isNamedSecret }) =>
+      (isNamedSecret || (source === 'file' && looksRandom(value))) &&
       value.length >= MIN_SECRET_LENGTH &&
       !QUANTITY.test(value) &&
       !KEY_FILE.test(value) &&

@@ -52,37 +52,42 @@ const LINE_AFTER = /^(?:=?[\r\n]|["']|\p{Cc}\[)/u;
 const nextHash = (hash: number, text: string, at: number): number =>
   ((hash << 4) ^ text.charCodeAt(at)) & (BUCKETS - 1);
 
-/** Finds secrets in texts, in a time that does not depend on the number of secrets. */
+/** Finds secrets in texts, in one pass. */
 export class SecretFinder {
-  /** The positions in all encoded secrets, by the hash of the {@link GRAM} characters there. */
-  private readonly index = new Map<number, (readonly [EncodedSecret, number])[]>();
-  private readonly isUsed = new Uint8Array(BUCKETS);
+  /**
+   * A hash table of all positions in all encoded secrets, by the {@link GRAM} characters there. A bucket has its last
+   * entry, and an entry the one before it. Entry 0 ends a list.
+   */
+  private readonly buckets = new Int32Array(BUCKETS);
+  private readonly earlier = [0];
+  private readonly offsets = [0];
+  private readonly owners: (EncodedSecret | undefined)[] = [undefined];
 
   /** If two secrets have the same text, the first counts. */
   constructor(secrets: readonly Secret[]) {
-    const seen = new Set<string>();
+    const byText = new Map<string, EncodedSecret>();
     for (const [form, encode] of FORMS)
       for (const { name, value } of secrets) {
         const text = encode(value);
-        if (seen.has(text)) continue;
-        seen.add(text);
-        // Of a short secret in two pieces, the longer piece is still replaced.
+        if (byText.has(text)) continue;
         const expansion = text.length / value.length;
+        // Of a short secret in two pieces, the longer piece is still replaced.
         const characters = Math.min(MIN_FRAGMENT, value.length / 2);
         const minFragment = Math.max(GRAM, Math.ceil(characters * expansion));
-        this.add({ name, form, text, minFragment, expansion });
+        byText.set(text, { name, form, text, minFragment, expansion });
       }
+    for (const secret of [...byText.values()].reverse()) this.add(secret);
   }
 
   private add(secret: EncodedSecret): void {
-    const { text } = secret;
-    for (let at = 0, hash = 0; at < text.length; at += 1) {
+    const { text, minFragment } = secret;
+    const { buckets, earlier, offsets, owners } = this;
+    for (let at = 0, hash = 0; at < text.length - minFragment + GRAM; at += 1) {
       hash = nextHash(hash, text, at);
       if (at < GRAM - 1) continue;
-      const positions = this.index.get(hash) ?? [];
-      positions.push([secret, at + 1 - GRAM]);
-      this.index.set(hash, positions);
-      this.isUsed[hash] = 1;
+      earlier.push(buckets[hash] ?? 0);
+      offsets.push(at + 1 - GRAM);
+      buckets[hash] = owners.push(secret) - 1;
     }
   }
 
@@ -90,24 +95,19 @@ export class SecretFinder {
   next(text: string, from: number, cuts: Cuts): Occurrence | null {
     for (let at = from, hash = 0; at < text.length; at += 1) {
       hash = nextHash(hash, text, at);
-      if (this.isUsed[hash] === 0 || at < from + GRAM - 1) continue;
+      if (this.buckets[hash] === 0 || at < from + GRAM - 1) continue;
       let best: Occurrence | null = null;
       const start = at + 1 - GRAM;
-      for (const [secret, offset] of this.index.get(hash) ?? []) {
-        // An occurrence that could begin earlier has been refused there.
-        if (
-          offset > 0 &&
-          start > from &&
-          text[start - 1] === secret.text[offset - 1] &&
-          text[start - 1] !== ' '
-        )
-          continue;
+      for (let entry = this.buckets[hash] ?? 0; entry > 0; entry = this.earlier[entry] ?? 0) {
+        const secret = this.owners[entry];
+        const offset = this.offsets[entry] ?? 0;
+        if (secret === undefined || text[start] !== secret.text[offset]) continue;
         let length = 0;
         while (offset + length < secret.text.length && text[start + length] === secret.text[offset + length])
           length += 1;
+        if (length < secret.minFragment) continue;
         const found = { secret, start, end: start + length, offset };
         if (
-          length >= secret.minFragment &&
           isBetter(found, best) &&
           (isWhole(found) || isCut(found, text, cuts) || (cuts === 'edges' && isDistinctive(found, text)))
         )

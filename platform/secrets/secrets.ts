@@ -2,8 +2,6 @@ import { mapJsonStrings } from './json-strings.ts';
 import { KnownSecrets } from './known-secrets.ts';
 import { MARKER_START, unmask, variablesNamedIn } from './markers.ts';
 import { mapYamlStrings } from './yaml-strings.ts';
-import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
-import type { Json } from '../../sim/primitives/values/portable-json.ts';
 
 /** The secrets of this thread. They belong to the process, as its terminal and its environment do. */
 let known: KnownSecrets | null = null;
@@ -30,26 +28,34 @@ export function maskInput(text: string): string {
 
 /** Replaces the secrets in the strings of JSON or JSON Lines. */
 export function maskJson(json: string, mask = maskText): string {
-  return mapJsonStrings(json, mask);
+  return knownSecrets().masker.isEmpty ? json : mapJsonStrings(json, mask);
+}
+
+/** Replaces the secrets in the strings of a value that JSON can hold. */
+export function maskData(data: unknown): unknown {
+  return JSON.parse(maskJson(JSON.stringify(data)));
 }
 
 /** Replaces the secrets in a YAML file that later runs take as input. */
 export function maskYaml(yaml: string): string {
+  if (knownSecrets().masker.isEmpty) return yaml;
   // The second pass is for comments.
   return maskInput(mapYamlStrings(yaml, maskInput));
 }
 
 /** Replaces the secrets in an error that a test runner will print, and in its causes. Returns the same error. */
 export function maskError<T>(error: T): T {
-  if (!(error instanceof Error)) return error;
   knownSecrets().readEnvironment();
-  // An assertion's error also has the values that were compared.
-  for (const name of ['message', 'stack', 'actual', 'expected']) {
-    const text: unknown = Reflect.get(error, name);
-    if (typeof text === 'string' && maskText(text) !== text)
-      Object.defineProperty(error, name, { value: maskText(text), writable: true, configurable: true });
+  const seen = new Set<Error>();
+  for (let each: unknown = error; each instanceof Error && !seen.has(each); each = each.cause) {
+    seen.add(each);
+    // An assertion's error also has the values that were compared.
+    for (const name of ['message', 'stack', 'actual', 'expected']) {
+      const text: unknown = Reflect.get(each, name);
+      if (typeof text === 'string' && maskText(text) !== text)
+        Reflect.defineProperty(each, name, { value: maskText(text), writable: true, configurable: true });
+    }
   }
-  if (error.cause !== error) maskError(error.cause);
   return error;
 }
 
@@ -63,10 +69,16 @@ export function unmaskJson(json: string): string {
   return json.includes(MARKER_START) ? mapJsonStrings(json, unmaskText) : json;
 }
 
-/** Applies {@link unmaskText} to the strings of a value that a trace can hold. */
+/** Applies {@link unmaskText} to the strings and keys of arrays and plain objects, and to the content of maps and sets. */
 export function unmaskData<T>(data: T): T {
-  const json = JSON.stringify(toPortable(data));
-  return json.includes(MARKER_START) ? (fromPortable(JSON.parse(unmaskJson(json)) as Json) as T) : data;
+  const entries = (all: Iterable<readonly [unknown, unknown]>): (readonly [string, unknown])[] =>
+    Array.from(all, ([key, value]) => [unmaskData(key) as string, unmaskData(value)]);
+  if (typeof data === 'string') return unmaskText(data) as T;
+  if (Array.isArray(data)) return data.map(unmaskData) as T;
+  if (data instanceof Set) return new Set(Array.from(data, unmaskData)) as T;
+  if (data instanceof Map) return new Map(entries(data)) as T;
+  const isPlain = typeof data === 'object' && data !== null && !ArrayBuffer.isView(data);
+  return isPlain ? (Object.fromEntries(entries(Object.entries(data))) as T) : data;
 }
 
 /** Applies {@link unmaskText} to the strings of a YAML file, except for its `summary`, which only describes it. */

@@ -22,6 +22,7 @@ import {
   variablesInSources,
 } from './guess-variables.ts';
 import { isExampleFile } from '../../../platform/secrets/env-files.ts';
+import { KnownSecrets } from '../../../platform/secrets/known-secrets.ts';
 
 const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
   postgres:
@@ -67,9 +68,13 @@ export function guessService(directory: string, testCommand = ''): Guess {
     ...ofContainer,
     ...ofJob,
   };
-  const secrets = secretsIn(read(['.env', ...envFiles].filter((file) => !isExampleFile(file)))).filter(
+  const named = secretsIn(read(['.env', ...envFiles].filter((file) => !isExampleFile(file)))).filter(
     (secret) => !Object.values(read(envFiles.filter(isExampleFile))).some((value) => value.includes(secret)),
   );
+  // Compose and the tests' job may also pass on secrets of other files, or of the environment.
+  const known = new KnownSecrets(directory, () => process.env);
+  known.addFolder(directory);
+  const secrets = [...named, ...known.all().map(({ value }) => value)];
 
   const hasClient = (role: ServerRole): boolean => packages.some((name) => CLIENTS[role].test(name));
   const inCompose = (role: ServerRole): boolean => compose?.some((service) => service.role === role) === true;

@@ -31,3 +31,11 @@ it('writes an env file that Node reads back', () => {
   const variables = { A: ' a # b', B: "it's # b", C: "`it's` # c", D: 'two\nlines', E: 'a\'`"b' };
   expect(parseEnv(envFileText(variables))).toEqual(variables);
 });
+
+it('replaces a secret password in the query of a URL', () => {
+  const variables = { DB: 'postgres://db/shop?user=ann&password=hunter&sslmode=disable' };
+  expect(withoutSecrets(variables, secretsIn(variables))).toEqual({
+    env: { DB: 'postgres://db/shop?user=ann&password=app&sslmode=disable' },
+    localEnv: {},
+  });
+});

@@ -7,6 +7,7 @@ export const LOCAL_ENV_FILE = 'local.env';
 /** The temporary servers accept any password. */
 const PLACEHOLDER = 'app';
 const URL_PASSWORD = /^(\w+(?:\+\w+)?:\/\/[^:/]*:)([^/]+)(?=@)/;
+const QUERY_PASSWORD = /([?&]password=)([^&]+)/;
 const SERVER_URL = /^(?:postgres(?:ql)?|mysql2?|mariadb|rediss?|smtps?):\/\//;
 
 /** The secrets among the variables of a file that is not meant to be committed, even those that are too common to mask. */
@@ -23,17 +24,17 @@ export function withoutSecrets(
   secrets: readonly string[],
 ): { readonly env: Variables; readonly localEnv: Variables } {
   const entries = Object.entries(variables).map(([name, value]) => {
-    const password = URL_PASSWORD.exec(value)?.[2];
-    if (password === undefined || !SERVER_URL.test(value))
-      return { name, value, isSecret: secrets.some((secret) => value.includes(secret)) };
+    const hasSecret = (text: string): boolean => secrets.some((secret) => text.includes(secret));
+    if (!SERVER_URL.test(value)) return { name, value, isSecret: hasSecret(value) };
     // The name of a user or a database is no secret, even if it equals the password.
-    const replaced = secrets.some((secret) => password.includes(secret));
-    const query = value.split('?')[1] ?? '';
-    return {
-      name,
-      value: replaced ? value.replace(URL_PASSWORD, `$1${PLACEHOLDER}`) : value,
-      isSecret: secrets.some((secret) => query.includes(secret)),
-    };
+    const replaced = [URL_PASSWORD, QUERY_PASSWORD].reduce(
+      (url, pattern) =>
+        url.replace(pattern, (all, head: string, password: string) =>
+          hasSecret(password) ? head + PLACEHOLDER : all,
+        ),
+      value,
+    );
+    return { name, value: replaced, isSecret: hasSecret(replaced.split('?')[1] ?? '') };
   });
   const select = (wanted: boolean): Variables =>
     Object.fromEntries(

@@ -17,7 +17,6 @@ import type { ObservedStart } from './observe/observed-start.ts';
 import { startForReal } from './observe/start-for-real.ts';
 import { LOCAL_ENV_FILE, envFileText, withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
-import { knownSecrets } from '../../../platform/secrets/secrets.ts';
 
 /** The path of the system that describes a project's service. */
 export const SYSTEM_FILE = 'lockstep/system.ts';
@@ -133,10 +132,7 @@ async function observeStart(
 
 /** Overwrites a system file. Variables with secrets go into a local env file, which Git is told to ignore. */
 function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
-  const known = knownSecrets()
-    .all()
-    .map(({ value }) => value);
-  const { env, localEnv } = withoutSecrets(guess.env, [...guess.secrets, ...known]);
+  const { env, localEnv } = withoutSecrets(guess.env, guess.secrets);
   const folder = dirname(SYSTEM_FILE);
   const hasLocal = Object.keys(localEnv).length > 0;
   if (hasLocal) {
@@ -147,7 +143,7 @@ function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void
     writeFileWhole(resolve(directory, folder, LOCAL_ENV_FILE), envFileText(localEnv), 'private');
   }
   const envFiles = [...guess.envFiles, ...(hasLocal ? [join(folder, LOCAL_ENV_FILE)] : [])];
-  writeFileWhole(resolve(directory, file), systemText({ ...guess, env, envFiles }), 'masked');
+  writeFileWhole(resolve(directory, file), systemText({ ...guess, env, envFiles }));
 }
 
 /** Loads the system and starts its service. If `guess` has written it with another port, that is corrected. */

@@ -17,6 +17,7 @@ import { joinCampaign } from './join-campaign.ts';
 import { pause, untilPressed, withCleanupTimeout } from './until-pressed.ts';
 import { chooseCampaign } from './choose-campaign.ts';
 import { QueueRefusal } from './server-errors.ts';
+import { maskText, unmaskData } from '../../../platform/secrets/secrets.ts';
 
 /** The options of the `worker` command, which executes the runs of queued campaigns. */
 export interface WorkerRequest {
@@ -54,7 +55,7 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
     /** The campaigns that want workers, the oldest first. */
     const announced = async (): Promise<QueuedCampaign[]> => {
       const jobs = await campaigns.getJobs(['waiting'], 0, -1, true);
-      const all = jobs.map(({ data }) => data as QueuedCampaign);
+      const all = jobs.map(({ data }) => unmaskData(data) as QueuedCampaign);
       // A withdrawn campaign has lost its messages, so it needs the refusal again if it is restarted.
       for (const refused of refusedIds) if (!all.some(({ id }) => id === refused)) refusedIds.delete(refused);
       return all.filter(({ id }) => !refusedIds.has(id));
@@ -81,7 +82,7 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
         await joinCampaign(next, { server, host, pool, interrupt, untilInterrupt, log, isWanted });
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
-        const line = `${hostname()}: ${error.line()}`;
+        const line = maskText(`${hostname()}: ${error.line()}`);
         const notify = (): Promise<number> => campaigns.addJobLog(next.id, line, MAX_REFUSALS);
         if (error instanceof QueueRefusal) {
           await withCleanupTimeout(notify);

@@ -7,6 +7,7 @@ import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { RangeResult } from './range-result.ts';
 import { unpackResult } from './range-result.ts';
 import { SeedRanges } from './seed-ranges.ts';
+import { maskData } from '../../../platform/secrets/secrets.ts';
 
 /**
  * The minimum number of ranges that wait in the queue. At least as many wait as are in progress, so that new
@@ -70,7 +71,9 @@ export class SharedSeeds {
   /** Announces the campaign to workers, unless it is announced already. */
   async announce(): Promise<void> {
     const { campaign } = this;
-    await this.campaigns.addBulk([{ name: 'campaign', data: campaign, opts: { jobId: campaign.id } }]);
+    await this.campaigns.addBulk([
+      { name: 'campaign', data: maskData(campaign), opts: { jobId: campaign.id } },
+    ]);
   }
 
   /**

@@ -22,7 +22,7 @@ import { queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
 import { pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
-import { maskJson, unmaskJson } from '../../../platform/secrets/secrets.ts';
+import { maskData, unmaskJson } from '../../../platform/secrets/secrets.ts';
 
 /** The interval at which a shrinking job is polled. */
 const POLL_MS = 200;
@@ -137,7 +137,7 @@ function jobOf({ seed, violation }: CampaignFailure, { request, scenario }: Shri
   const data: ShrinkTask = { seed, violation, shrinkMs: request.shrinkMs, directory };
   return {
     name: 'shrink',
-    data: JSON.parse(maskJson(JSON.stringify(data))) as unknown,
+    data: maskData(data),
     opts: { jobId: idOf(seed), priority: LOW_PRIORITY },
   };
 }
