@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
@@ -7,6 +7,7 @@ import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { RedisServer } from '../../runner/campaign/queue/testing/redis-server.ts';
 import { CANARIES, leaksIn } from './testing/canaries.ts';
 import { LeakyProject } from './testing/leaky-project.ts';
+import { PACKAGES } from '../../extensions/programs/commands/try/testing/packages.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SHOP = ['shop.mjs', 'shop-system.mjs'];
@@ -197,6 +198,46 @@ it('leaks nothing in check --in-place', async () => {
   ]);
   expect(project.leaks()).toEqual([]);
   expect(modeOf(project, project.find(/\.log$/))).toBe(0o600);
+});
+
+it('leaks nothing in try, with a package that logs its settings', async () => {
+  const logging = `require('node:fs').existsSync('.env') && process.loadEnvFile(); console.log({ ...process.env });`;
+  const packages = ['hasty-store', 'memory-store'].flatMap((name) =>
+    Object.entries({ ...PACKAGES[name], 'package.json': JSON.stringify({ name, version: '1.2.3' }) }).map(
+      ([file, text]) =>
+        [`node_modules/${name}/${file}`, file === 'index.js' ? logging + text : text] as const,
+    ),
+  );
+  const project = new LeakyProject([]);
+  // The link leads to this repository's packages.
+  rmSync(join(project.folder, 'node_modules'));
+  writeTree(project.folder, Object.fromEntries(packages));
+  await expectCodes(project, [
+    [1, 'try hasty-store --property confirmedIsKept --call keep,find --jobs 1 --no-shrink --verbose'],
+    [0, 'try memory-store --seeds 1..3 --jobs 1 --json'],
+  ]);
+  expect(project.leaks()).toEqual([]);
+  expect(project.read(project.find(/trace\.jsonl$/))).toContain('((secret:API_KEY))');
+});
+
+it('leaks nothing in check-history', async () => {
+  const history = (read: string): string =>
+    [
+      { type: 'invoke', f: 'write', value: CANARIES.used },
+      { type: 'ok', f: 'write', value: CANARIES.used },
+      { type: 'invoke', f: 'read', value: null },
+      { type: 'ok', f: 'read', value: read },
+    ]
+      .map((event) => `${JSON.stringify({ process: 1, ...event })}\n`)
+      .join('');
+  const files = { 'right.jsonl': history(CANARIES.used), 'wrong.jsonl': history(CANARIES.shell) };
+  const project = new LeakyProject([], files);
+  await expectCodes(project, [
+    [0, 'check-history right.jsonl --model register --verbose'],
+    [1, 'check-history wrong.jsonl --model register --verbose'],
+    [1, 'check-history wrong.jsonl --model register --json'],
+  ]);
+  expect(project.leaks(...Object.keys(files))).toEqual([]);
 });
 
 it('leaks nothing when any command quotes a wrong argument or a wrong file', async () => {
