@@ -3,6 +3,7 @@ import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import type { Files } from './files.ts';
+import { isPlain } from './tallies.ts';
 
 /** These packages only compute, talk to a database that is redirected, or build the code before it runs. */
 const WRITES_NO_FILES =
@@ -45,10 +46,4 @@ export function watchAddons({ hub, isolation }: Agent, files: Files): void {
     if (name !== undefined) void hub.call('loadedAddon', `node:${name.toLowerCase()}`);
     return emit(...args);
   });
-}
-
-/** Whether a value is an array or an object literal, in whichever realm. */
-function isPlain(value: unknown): value is object {
-  if (typeof value !== 'object' || value === null) return false;
-  return Array.isArray(value) || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
 }

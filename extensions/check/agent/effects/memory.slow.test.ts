@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { AgentProcess } from '../../in-place/testing/agent-process.ts';
 import type { Tools } from '../../in-place/testing/agent-tools.ts';
+import { startCanary } from '../../in-place/testing/canary.ts';
 import { recordingServer } from '../../in-place/testing/recording-server.ts';
 
 const provider = () =>
@@ -121,5 +122,33 @@ describe('memory that holds no queue', () => {
       port,
     );
     expect(count('reset')).toBe(1);
+  });
+});
+
+describe('totals', () => {
+  const add = 'const bill = bills.get(1) ?? { sum: { cents: 0 } }; bill.sum.cents += 7; bills.set(1, bill)';
+  const files = {
+    'bills.js': queueModule('const bills = new Map()', add, '[bills.get(1).sum.cents]'),
+    'metrics.js': `const socket = require('node:dgram').createSocket('udp4'); let [port, text] = [0, ''];
+      module.exports = { start(own) { port = own; }, add(id) { text += id; },
+        flush: () => new Promise((resolve) => socket.send(text, port, '127.0.0.1', resolve)) };`,
+  };
+  const tests = new AgentProcess({ files });
+
+  it("keep only the tests' own amounts in the records of a map", async () => {
+    const { port, count } = await provider();
+    await order(tests, './bills.js', port);
+    await tests.request(call, './bills.js', 'flush');
+    expect(count('pay 7')).toBe(1);
+  });
+
+  it('are not sent in a datagram by background work', async () => {
+    const { addresses, state } = await startCanary();
+    const before = state();
+    await order(tests, './metrics.js', addresses.datagramPort);
+    await tests.run(call, './metrics.js', 'flush');
+    await sleep(20);
+    expect(state()).toEqual(before);
+    expect(tests.reports).toEqual(['withheld datagrams']);
   });
 });

@@ -16,12 +16,16 @@ export class Memory {
   /** Whether an array of a package has kept entries of experiments. */
   private hasGrown = false;
 
+  private hasSeenExperiments = false;
+
+  /** Whether the running code is background work that may use what experiments have left, even where nothing shows it. */
+  get followsExperiments(): boolean {
+    return this.hasSeenExperiments && contexts.getStore() === undefined && !this.timers.isInSafeJob;
+  }
+
   /** Whether the running code, which no request has caused, may be sending what experiments have left. */
   get maySendLeftovers(): boolean {
-    const { timers } = this;
-    return (
-      contexts.getStore() === undefined && !timers.isInSafeJob && (this.hasGrown || timers.hasSuspectJob)
-    );
+    return this.followsExperiments && (this.hasGrown || this.timers.hasSuspectJob);
   }
 
   install(): void {
@@ -37,6 +41,7 @@ export class Memory {
   endExperiments(): void {
     const { restored, grown } = this.collections.endExperiments();
     this.timers.endExperiments(restored);
+    this.hasSeenExperiments = true;
     this.hasGrown ||= grown.some((file) => !KEEPS_NO_QUEUE.test(file));
   }
 }

@@ -5,6 +5,7 @@ import { contexts } from '../context.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import { callerFiles, isUserFile } from '../stacks.ts';
+import { saveTallies } from './tallies.ts';
 
 type Collection = unknown[] | Map<unknown, unknown> | Set<unknown>;
 
@@ -19,6 +20,7 @@ const PROTOTYPES = `({ ${Object.keys(MUTATORS)
   .join()} })`;
 /** This many frames reach the caller of a method, below the agent's own. */
 const CALLER_FRAMES = 6;
+const MAX_USER_MAPS = 200;
 
 /** What is known of a collection that has been changed since the start of a request of the tests. */
 interface Changes {
@@ -59,6 +61,9 @@ export class UndoneCollections {
   private restoreMethods: (() => void)[] = [];
   private changes = new WeakMap<object, Changes>();
   private readonly shared: Collection[] = [];
+  /** The maps that the user's code has changed for requests of the tests. Their values may be changed in place. */
+  private userMaps: WeakRef<Map<unknown, unknown>>[] = [];
+  private restoreTallies = (): void => undefined;
   /** The calls of `start` without a `stop`. */
   private users = 0;
   private isExperimenting = false;
@@ -95,6 +100,9 @@ export class UndoneCollections {
   }
 
   beginExperiments(): void {
+    const maps = [...new Set(this.userMaps.flatMap((map) => map.deref() ?? []))].slice(-MAX_USER_MAPS);
+    this.userMaps = maps.map((map) => new WeakRef(map));
+    this.restoreTallies = saveTallies(maps);
     this.start();
     this.isExperimenting = true;
   }
@@ -104,6 +112,7 @@ export class UndoneCollections {
     const [restored, grown]: [string[], string[]] = [[], []];
     this.isExperimenting = false;
     this.isInside = true;
+    this.restoreTallies();
     for (const collection of this.shared.splice(0)) {
       const { entries = null, sharedBy = null, hasMovedOn = false } = this.changes.get(collection) ?? {};
       if (entries === null || sharedBy === null) continue;
@@ -145,6 +154,9 @@ export class UndoneCollections {
           collection,
           (changes = { request: undefined, entries: null, sharedBy: null, hasMovedOn: false }),
         );
+      const isNewMap = changes.request === undefined && context?.isCopy === false && types.isMap(collection);
+      if (isNewMap && isUserFile(callerFiles(CALLER_FRAMES)[0] ?? ''))
+        this.userMaps.push(new WeakRef(collection));
       changes.request ??= context?.id;
       if (!this.isExperimenting) return;
       changes.entries ??= entriesOf(collection);
