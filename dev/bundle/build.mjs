@@ -77,9 +77,12 @@ export async function bundleOf(entry, mutant, coverage = false) {
   if (bug === null && !coverage) return pathToFileURL(ordinary).href;
   const name = [entry, ...(bug === null ? [] : [bug.mutant]), ...(coverage ? ['coverage'] : [])].join('+');
   const made = [...sources, ...(bug === null ? [] : descriptionOf(bug.mutant))];
-  const variant = await cached(entry, name, made, (file) =>
-    variantScripts({ file, ordinary, coverage, ...bug }),
-  );
+  // A bug of the simulator itself is in the shared scripts, so its variant needs its own.
+  const isShared = [...(mutated?.keys() ?? [])].every((path) => path.startsWith('core/'));
+  const variant = await cached(entry, name, made, async (file) => [
+    ...(isShared ? [] : await sharedScripts(main, { file, imported: 'few', ...bug })),
+    ...(await variantScripts({ file, ...(isShared && { ordinary }), coverage, ...bug })),
+  ]);
   return pathToFileURL(variant).href;
 }
 

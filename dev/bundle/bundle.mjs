@@ -69,8 +69,9 @@ export function codeDigest(mutantFiles = []) {
  * @param {string} setting.file the absolute path of the ordinary variant
  * @param {'few' | 'all'} setting.imported the packages that stay external: all, or those in {@link IMPORTED}
  * @param {boolean} [setting.isInstalled] whether messages name the commands of an installed package
+ * @param {ReadonlyMap<string, string>} [setting.patched] sources that replace files, by path from the root
  */
-export function sharedScripts(main, { file, imported, isInstalled = false }) {
+export function sharedScripts(main, { file, imported, isInstalled = false, patched = new Map() }) {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   return scriptsOf(main, file, imported !== 'all', {
     entryPoints: [
@@ -81,7 +82,7 @@ export function sharedScripts(main, { file, imported, isInstalled = false }) {
     chunkNames: `${basename(file)}.chunks/[hash]`,
     external: [join(ROOT, 'core/*'), ...IMPORTED],
     ...(imported === 'all' && { packages: 'external' }),
-    plugins: [withViewer()],
+    plugins: [withViewer(), mutating(patched)],
     define: {
       'import.meta': 'lockstep_import_meta',
       __LOCKSTEP_CODE_DIGEST__: 'lockstep_variant.codeDigest',

@@ -5,7 +5,7 @@ import escapeRegExp from 'escape-string-regexp';
 
 const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** The folder of known bugs. Each is a JSON file with small patches to the sources in `core`. */
+/** The folder of known bugs. Each is a JSON file with small patches to the sources. */
 const CATALOGUE = 'scenarios/mutants';
 
 /**

@@ -7,7 +7,7 @@ import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
 import { CORRECT_CHANGES } from './testing/correct-changes.ts';
 
-/** A known bug: a small patch of the sources in `core`. */
+/** A known bug: a small patch of the sources. */
 interface Mutant {
   readonly id: string;
   /** A one-sentence description of the bug. */
@@ -86,7 +86,7 @@ describe('the known bugs', () => {
     async ({ mutant }) => {
       const texts = new Map<string, string>();
       for (const { file, find, replace } of mutant.patches) {
-        expect(file).toMatch(/^core\/.*\.ts$/);
+        expect(file).toMatch(/^(?:core|sim\/world|scenarios\/nodes\/balancer)\/.*\.ts$/);
         const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
         expect(text.split(find)).toHaveLength(2);
         texts.set(
