@@ -19,6 +19,9 @@ const RUNNER_FILE = /\/(?:mocha\/lib|@vitest\/runner|vitest\/dist)\//;
 /** The number of stack frames that is enough to find the direct caller of a clock, below the agent's own frames. */
 const CLOCK_FRAMES = 8;
 
+/** The timers that do not fire during a pause. */
+export const postponable = new WeakSet<object>();
+
 /** A monotonic time in milliseconds, which tests cannot fake. */
 export function now(): number {
   return realNow();
@@ -116,6 +119,7 @@ export class RunnerClock {
       startedAfter = mark();
       timer.refresh();
     }, delay) as NodeJS.Timeout;
+    postponable.add(timer);
     return timer;
   }
 }

@@ -3,7 +3,7 @@ import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:
 import { Server as HttpsServer } from 'node:https';
 import type { Exchange, HubApi, RequestLine } from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
-import { sleep } from './clock.ts';
+import { now, postponable, sleep } from './clock.ts';
 import { contexts, liveContext, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { dispatchIn, intercepted, takeHeader } from './copy-server.ts';
@@ -19,6 +19,9 @@ import { patternOf, watchExpress } from './route-patterns.ts';
 
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
 export const MAX_RESPONSE_MS = 300;
+/** Experiments wait this long for the work that follows a response. */
+const MAX_LATE_WORK_MS = 500;
+const POLL_MS = 5;
 
 /**
  * A completed request of the tests, with its response and its application. It is null if the request cannot be copied.
@@ -38,6 +41,8 @@ export class Requests {
     readonly collections: UndoneCollections;
   } | null;
   readonly routes = new RegisteredRoutes();
+  /** The id of the last request whose response has been held. */
+  private held: number | null = null;
   private readonly hub: Pick<HubApi, 'begin' | 'end'>;
 
   constructor(hub: Requests['hub'], experiments: Requests['experiments'] = null) {
@@ -55,6 +60,17 @@ export class Requests {
         contexts.run(undefined, () => this.intercept(request, response, dispatch, holdInSocket));
         return true;
       });
+  }
+
+  /** Lets the request whose response is held finish what it has begun, because its effects would be diverted later. */
+  async finishHeld(): Promise<void> {
+    const { held, experiments } = this;
+    if (held === null || experiments === null) return;
+    for (const end = now() + MAX_LATE_WORK_MS; now() < end; await sleep(POLL_MS))
+      if (
+        await experiments.work.isIdle({ requests: [held], since: held, withinMs: end - now() }, postponable)
+      )
+        return;
   }
 
   /** Intercepts a request before it reaches an application, so that its response can be held. */
@@ -138,6 +154,7 @@ export class Requests {
         foreignServer: context.foreignServer,
       };
     } finally {
+      if (isWatched) this.held = id;
       await this.hub.end({ id, exchange });
       context.isOver = true;
       for (const tracker of trackers) tracker?.stop();

@@ -47,6 +47,7 @@ export function start(settings: AgentSettings): void {
       if (role === 'bystander') return;
       clock.isServing = role === 'service';
       if (role === 'service') {
+        await requests.finishHeld();
         // What the request has queued for a short timer is sent before the experiments.
         await isolation.settle(memory.timers.longestShortDelay);
         work.start();

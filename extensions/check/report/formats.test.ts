@@ -250,3 +250,17 @@ it.each([
   ]);
   expect(checkAnnotations(report, { ...ON_GITHUB, environment: {} })).toEqual([]);
 });
+
+it('fails a check that has changed an original, in the terminal, in JSON and in JUnit', () => {
+  const report = { ...PASSED, mayHaveChangedOriginal: true, hasChangedOriginal: true };
+  expect(checkVerdictLine(report, plainPaint)).toMatch(
+    /^FAILED {2}an original database has changed; 0 findings/,
+  );
+  expect(checkDocument(report)).toMatchObject({ verdict: 'violated' });
+  expect(checkSuite(report).cases).toContainEqual(
+    expect.objectContaining({
+      name: 'the original databases',
+      outcome: expect.objectContaining({ kind: 'failure' }) as unknown,
+    }),
+  );
+});

@@ -11,7 +11,7 @@ const CALLER_FRAMES = 12;
 /** A test sets a timeout to wait or to give up, and not to send a queue. */
 const TEST_FILE = /(?:^|[/._-])(?:tests?|specs?|e2e)(?:[._-][^/]*)?$|\/(?:tests?|__tests__|e2e)\/[^/]*$/;
 
-/** The timers that one file of the user sets outside of requests. */
+/** The timers that the user's code sets for one function, outside of requests. */
 interface Job {
   readonly file: string;
   /** Its timers that may still be set, with their delays in milliseconds. */
@@ -92,13 +92,14 @@ export class BackgroundTimers {
     if (typeof callback !== 'function' || isOfRequest) return set(callback, delay, ...rest);
     const [file = ''] = callerFiles(CALLER_FRAMES);
     if (!isUserFile(file) || (!isInterval && TEST_FILE.test(file))) return set(callback, delay, ...rest);
-    const job = this.jobs.get(file) ?? {
+    const key = `${file} ${String(callback)}`;
+    const job = this.jobs.get(key) ?? {
       file,
       timers: new Map<object, number>(),
       hasSeenExperiments: false,
       isRestored: false,
     };
-    this.jobs.set(file, job);
+    this.jobs.set(key, job);
     const run = (): unknown => Reflect.apply(callback, timer, rest);
     const timer = set(() => {
       if (isInterval && this.isExperimenting && Number(delay) >= MIN_DEADLINE_MS) return;

@@ -1,6 +1,7 @@
 import { existsSync, truncateSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
@@ -110,6 +111,17 @@ it('blocks a change that would need too large a copy, and names it', async () =>
   expect(await tests.copy(move, folder)).toContain('ENOENT');
   expect(tests.reports).toEqual([`a change of ${folder}/video (it is too large to be copied)`]);
   expect(existsSync(join(folder, 'video'))).toBe(true);
+});
+
+it("keeps a file that the tests' own request writes after its response", async () => {
+  const folder = temporaryProject({});
+  const writeLater = ({ require }: Tools, file: string) =>
+    void require<{ setTimeout: typeof sleep }>('node:timers/promises')
+      .setTimeout(100)
+      .then(() => require('node:fs').writeFileSync(file, 'new'));
+  tests.whileHeld = () => tests.paused('service', () => sleep(200));
+  await tests.request(writeLater, join(folder, 'thumbnail'));
+  expect(stateOfFiles(folder)).toHaveLength(1);
 });
 
 it("keeps the files that a test runner writes during another process's experiments", async () => {

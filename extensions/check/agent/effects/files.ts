@@ -98,11 +98,17 @@ export class Files {
     }
     if (operation === undefined) throw block(this.agent, `the file operation ${name}`);
     const { layer } = this;
+    const { hub, isolation, memory } = this.agent;
     const diverted = args.map((arg, at) =>
       at === 0 && typeof arg === 'number'
         ? this.descriptorFor(layer, arg, operation)
         : this.divert(layer, arg, operation.paths?.[at] ?? null, args),
     );
+    const isChanged = diverted.some(
+      (arg) => (arg === this.sink && arg !== null) || (typeof arg === 'string' && layer.outside(arg) !== arg),
+    );
+    if (isChanged && !isolation.isActive && memory.timers.isInSuspectJob)
+      void hub.call('withheld', 'file changes');
     if (operation.result === undefined) return call(...diverted);
     switch (operation.result) {
       case 'descriptor': {

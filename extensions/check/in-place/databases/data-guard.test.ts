@@ -25,6 +25,7 @@ it.each([
   expect(read).toHaveBeenCalledOnce();
   expect(await guard.finish()).toEqual(warning === null ? [] : [expect.stringContaining(warning)]);
   expect(guard.areOriginalsIntact).toBe(warning === null);
+  expect(guard.hasChangedOriginal).toBe(warning !== null && !String(warning).includes('unknown'));
 });
 
 it('names each command for the whole server once', async () => {

@@ -215,7 +215,7 @@ export class Hub implements WorkspaceContext {
       blocked: (description) => handler()?.blocked(description),
       withheld: (description) =>
         this.note(
-          `the ${description} that background work sent after experiments: they were held back, because they may repeat what experiments have queued`,
+          `${description} of background work after experiments: held back, because experiments may have queued that work`,
         ),
       loadedAddon: (name) => void agent.addons.add(name),
     };
