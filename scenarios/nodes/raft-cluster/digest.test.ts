@@ -111,8 +111,22 @@ it('digests the whole content of a rare payload, but not the order of its keys',
   expect(digest({ kind: 'hello', a: 1, b: 2 })).toBe(digest({ b: 2, a: 1, kind: 'hello' }));
 });
 
-it.each(['join-ask', 'operate-ask'])('leaves the cluster of %s out of its digest', (kind) => {
-  expect(digest({ kind, ask: 1, cluster: 7 })).toBe(digest({ kind, ask: 1 }));
+it.each([
+  [{ kind: 'refused', tag: 1, reason: 'NOT_LEADER' }, { reason: 'OVERLOADED' }],
+  [{ kind: 'http', tag: 1, method: 'GET', target: '/a' }, { method: 'PUT' }],
+  [{ kind: 'http', tag: 1, method: 'GET', target: '/a' }, { target: '/b' }],
+  [{ kind: 'join-ask', ask: 1, cluster: 7 }, { cluster: 8 }],
+])('tells %j from one with %j', (payload, change) => {
+  expect(digest({ ...payload, ...change })).not.toBe(digest(payload));
+});
+
+it('leaves the wording of advice out of the digest', () => {
+  const refusal = (text: string) => ({
+    kind: 'join-refused',
+    message: text,
+    refusal: { code: 'A', remedy: text },
+  });
+  expect(digest(refusal('Wait.'))).toBe(digest(refusal('Try again.')));
 });
 
 it('numbers the kinds in the order of their list', () => {

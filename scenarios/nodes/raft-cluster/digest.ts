@@ -120,7 +120,7 @@ export function digestOf(payload: Payload): number {
     case 'transferred':
       return mix(16, payload.tag);
     case 'refused':
-      return mix(mix(mix(17, payload.tag), payload.reason.length), payload.leader ?? -1);
+      return mix(mixValue(mix(17, payload.tag), payload.reason), payload.leader ?? -1);
     case 'sync-request': {
       let digest = mix(23, payload.periodic ? 1 : 0);
       for (const node of payload.nodes) digest = mix(digest, node);
@@ -134,7 +134,7 @@ export function digestOf(payload: Payload): number {
     case 'forward-response':
       return mix(37, digestOf(payload.response));
     case 'http':
-      return mix(mix(mix(25, payload.tag), payload.method.length), payload.target.length);
+      return mixValue(mixValue(mix(25, payload.tag), payload.method), payload.target);
     case 'http-response':
       return mix(mix(26, payload.tag), payload.status);
     case 'connect':
@@ -155,7 +155,7 @@ export function digestOf(payload: Payload): number {
     case 'members':
       return mixValue(mix(33, payload.tag), payload.members);
     case 'balancer-refusal':
-      return mix(mix(30, payload.tag), payload.reason.length);
+      return mixValue(mix(30, payload.tag), payload.reason);
     case 'api-outage':
       return mixValue(34, payload);
     case 'lie':
@@ -163,11 +163,11 @@ export function digestOf(payload: Payload): number {
     case 'operation':
       if (payload.op === 'verb') return mixValue(30, payload);
       return payload.op === 'change' || payload.op === 'transfer'
-        ? mix(18, payload.op.length)
+        ? mixValue(18, payload.op)
         : mix(mix(19, payload.key), payload.op === 'get' ? -1 : payload.value);
     case 'outcome':
       return mix(
-        mix(20, payload.status.length),
+        mixValue(20, payload.status),
         payload.status === 'written' || payload.status === 'read' ? payload.index : -1,
       );
   }
@@ -179,15 +179,13 @@ export function digestOf(payload: Payload): number {
  */
 function digestOfMembership(payload: MembershipPayload): number {
   const { kind } = payload;
-  // The cluster that a forwarded request names shows in the response, and stored hashes do not include it.
-  if (kind === 'join-ask' || kind === 'operate-ask') return mixValue(29, payload, 'cluster');
   if (kind !== 'gossip-ping' && kind !== 'gossip-ack' && kind !== 'gossip-ping-request') {
     return mixValue(29, payload);
   }
   const about = payload.kind === 'gossip-ping-request' ? payload.target : (payload.relay?.sequence ?? -1);
   let digest = mix(mix(mix(31, kind.length), payload.sequence), about);
   for (const update of payload.rumours) {
-    digest = mix(mix(mix(digest, update.node), update.refutation), update.standing.length);
+    digest = mixValue(mix(mix(digest, update.node), update.refutation), update.standing);
     digest = mix(mix(digest, update.incarnation), update.cluster);
   }
   return digest;
@@ -223,7 +221,7 @@ function mixCommand(digest: number, command: Replicated['Command']): number {
 
 function mixMembers(digest: number, members: readonly Member[], removed: readonly RemovedMember[]): number {
   let mixed = digest;
-  for (const member of members) mixed = mix(mix(mixed, member.id), member.suffrage.length);
+  for (const member of members) mixed = mixValue(mix(mixed, member.id), member.suffrage);
   for (const member of removed) mixed = mix(mix(mixed, member.id), member.incarnation);
   return mixed;
 }
@@ -239,9 +237,9 @@ function mix(digest: number, value: number): number {
 
 /**
  * Mixes any plain value into a digest, with object keys in sorted order. It is for rare messages; frequent
- * ones have faster digests. An object's own key `omitted` is left out.
+ * ones have faster digests. Advice is left out, so that its wording does not change the hash of a run.
  */
-function mixValue(digest: number, value: unknown, omitted?: string): number {
+function mixValue(digest: number, value: unknown): number {
   switch (typeof value) {
     case 'number':
       return mix(mix(digest, value | 0), Math.floor(value / 2 ** 32) | 0);
@@ -260,7 +258,8 @@ function mixValue(digest: number, value: unknown, omitted?: string): number {
         return mix(mixed, value.length);
       }
       for (const key of Object.keys(value).sort())
-        if (key !== omitted) mixed = mixValue(mixValue(mixed, key), Reflect.get(value, key));
+        if (key !== 'message' && key !== 'remedy')
+          mixed = mixValue(mixValue(mixed, key), Reflect.get(value, key));
       return mixed;
     }
     case 'undefined':
