@@ -10,4 +10,4 @@ export const KEEP_DATA =
  * needed.
  */
 export const LEAVE_OR_RECOVER =
-  'If its cluster has no leader left, recover that (docs/live.md); otherwise remove the controller there first.';
+  'If its cluster has no leader left, recover that (docs/real-machines/live.md); otherwise remove the controller there first.';

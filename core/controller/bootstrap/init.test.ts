@@ -15,7 +15,9 @@ describe("the operator's cluster init request", () => {
     const network = new BootstrapNetwork(1, 0).start(0).init(0).syncAll();
     network.responses.length = 0;
     network.init(0);
-    const message = expect.stringMatching(/docs\/live\.md.* Keep its data directory.* rename/) as string;
+    const message = expect.stringMatching(
+      /docs\/real-machines\/live\.md.* Keep its data directory.* rename/,
+    ) as string;
     expect(network.responses).toMatchObject([{ kind: 'init-refused', code: 'ALREADY_INITIALIZED', message }]);
   });
 

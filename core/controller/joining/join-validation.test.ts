@@ -50,7 +50,7 @@ describe('S2.1 to S2.4: the network, state and consistency checks of a join', ()
     const outcome = join(net, 0, 3);
     expect(labelOf(outcome)).toBe('ALREADY_INITIALIZED');
     const hint = outcome.kind === 'refused' && outcome.refusal.remedy;
-    expect(hint).toMatch(/docs\/live\.md.* Keep its data directory.* rename/);
+    expect(hint).toMatch(/docs\/real-machines\/live\.md.* Keep its data directory.* rename/);
     expect(audit(net)).toEqual([
       'network passed: the connection and the API endpoint answer',
       'state refused: initialised: a member of cluster 7002',
