@@ -218,7 +218,7 @@ it('leaves the original unchanged when it is killed, and removes only its own le
   const directory = shopProject(`${REDIS} await cache.set('key', 1);
     let visits = 0;
     const visit = routes['/visits'];
-    routes['/visits'] = () => ((visits += 1) === 4 && require('node:fs').writeFileSync('pid', String(process.pid)), visit());
+    routes['/visits'] = () => ((visits += 1) === 4 && console.log('experimenting'), visit());
     ${VISIT}
     await new Promise((resolve) => setTimeout(resolve, 60_000));`);
   const command = new LaunchedCommand(directory, [
@@ -227,7 +227,8 @@ it('leaves the original unchanged when it is killed, and removes only its own le
     '--',
     `${servers.variables} node test.cjs`,
   ]);
-  while (!existsSync(join(directory, 'pid'))) await sleep(20);
+  const log = join(directory, 'reports/out/check/tests.log');
+  while (!existsSync(log) || !readFileSync(log, 'utf8').includes('experimenting')) await sleep(20);
   command.signal('SIGKILL');
   await command.ended;
   expect(servers.dump()).not.toBe(before);

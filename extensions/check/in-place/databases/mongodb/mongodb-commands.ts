@@ -13,6 +13,8 @@ const DATABASE_FIELD = Buffer.from('\u0002$db\0');
 /** These commands open a connection. Their database only says where the user is defined. */
 export const OPENING_COMMAND =
   /^(?:hello|ismaster|saslStart|saslContinue|authenticate|getnonce|ping|buildInfo)$/i;
+/** It replaces the first letter of a blocked command, which the server then does not know. */
+export const BLOCKED_MARK = '?';
 const SYSTEM_DATABASE = /^(?:admin|local|config|\$external)$/;
 /** These commands name their databases in other fields, or end the sessions of other programs. */
 const UNSAFE_COMMAND = /^(?:bulkWrite|applyOps|copydb|killAllSessions\w*|killOp|shutdown)$/;
@@ -32,7 +34,7 @@ export interface MongodbContext {
 }
 
 /**
- * Parses a command. Returns null if it opens a connection.
+ * Parses a command. Returns null if it opens a connection, or has been blocked.
  *
  * @throws {Refusal} if it cannot be read
  */
@@ -41,7 +43,7 @@ function readCommand(
 ): { readonly command: Document; readonly name: string; readonly database: string } | null {
   const command = parseMessage(message)?.body ?? {};
   const [name = ''] = Object.keys(command);
-  if (OPENING_COMMAND.test(name)) return null;
+  if (OPENING_COMMAND.test(name) || name.startsWith(BLOCKED_MARK)) return null;
   const { $db: database } = command;
   if (
     typeof database !== 'string' ||

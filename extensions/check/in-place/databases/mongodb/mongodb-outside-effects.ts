@@ -1,7 +1,7 @@
 import type { Unit } from '../../../experiments/protocols/protocol.ts';
 import { parseMessage } from '../../../../programs/api/mongodb.ts';
 import type { Substitute } from '../outside-effects.ts';
-import { actsOnServer } from './mongodb-commands.ts';
+import { BLOCKED_MARK, actsOnServer } from './mongodb-commands.ts';
 
 /** Misspells the name of a command that acts on the whole server, so that the server rejects it. */
 export function confineUnit({ bytes }: Unit): Substitute | null {
@@ -10,6 +10,6 @@ export function confineUnit({ bytes }: Unit): Substitute | null {
   if (!actsOnServer(command)) return null;
   const substitute = Buffer.from(bytes);
   for (let at = bytes.indexOf(`${name}\0`); at >= 0; at = bytes.indexOf(`${name}\0`, at + 1))
-    substitute.write('?', at);
+    substitute.write(BLOCKED_MARK, at);
   return { blocked: name, bytes: substitute };
 }
