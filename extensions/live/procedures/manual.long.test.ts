@@ -338,6 +338,7 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     await operator.recover('a', 'recover', '--yes', '--replaces', ids);
     await operator.start('a');
     for (const name of othersOf('a')) expect(await site.lastWords(name)).toContain('has replaced');
+    await site.stop('a');
     load.returnTo(atRecovered);
     await continueAfterRecovery('a');
     expect(await outcome()).toEqual(NOTHING_LOST);

@@ -1,4 +1,4 @@
-import { SECOND } from 'lockstep';
+import { MILLISECOND, SECOND } from 'lockstep';
 import type { Crowd } from './client/strangers.ts';
 import { CLIENT, PEER_PORT, WEB_PORT } from './deployment.ts';
 import { FAILOVER_SECONDS, FORMED } from './plan.ts';
@@ -35,6 +35,17 @@ function brokenConnections(plan: Plan): void {
     );
   }
   plan.expectService(end, FAILOVER_SECONDS);
+}
+
+/** A controller takes backups while its leader's messages reach it late. */
+export function lateMessages(plan: Plan): void {
+  const [leader = '', follower = ''] = plan.random.shuffle(plan.hosts);
+  const at = FORMED + 3 * SECOND;
+  const latency = [300 * MILLISECOND, 400 * MILLISECOND] as const;
+  plan.call(FORMED, CLIENT, 'transferTo', leader);
+  plan.inject(at, { kind: 'slow', target: { from: leader, to: follower }, latency, for: plan.end - at });
+  for (let left = 5; left > 0; left -= 1)
+    plan.call(plan.time(at, at + 15 * SECOND), CLIENT, 'writeAndBackUp', leader, follower);
 }
 
 /** The main events of a run that concern who is connected to a member, with their weights. */

@@ -1,7 +1,7 @@
 import { MILLISECOND, MINUTE, SECOND } from 'lockstep';
 import type { Fault, InputParts, Micros, RandomSource } from 'lockstep';
 import type { Visitor } from './client/visitors.ts';
-import { CONNECTION_THEMES } from './connection-themes.ts';
+import { CONNECTION_THEMES, lateMessages } from './connection-themes.ts';
 import { CLIENT } from './deployment.ts';
 import type { Role } from './deployment.ts';
 import { fileThemes } from './file-themes.ts';
@@ -160,7 +160,11 @@ export function generatePlan(role: Role, random: RandomSource, input: InputParts
   // A shorter run has no room for a theme, and only forms and audits the cluster.
   if (input.chaos < MINUTE) return { faults: [] };
   const plan = new Plan(random, role, input.faults);
-  const themes = [...THEMES, ...fileThemes(input), ...(role === 'member' ? UPGRADE_THEMES : [])];
+  const themes = [
+    ...THEMES,
+    ...fileThemes(input),
+    ...(role === 'member' ? UPGRADE_THEMES : [[lateMessages, 1] as const]),
+  ];
   // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
   random.weighted(input.settings?.['compacts'] === 1 ? themes : [...themes, [slowCluster, 2]])(plan);
   addWorkload(plan);

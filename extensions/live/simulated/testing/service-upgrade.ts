@@ -54,6 +54,7 @@ function undeclaredUpgrade(plan: Plan): void {
       ...(left % 4 === 0 ? ['new-put'] : []),
     );
   plan.call(FORMED + 11 * SECOND, CLIENT, 'transferTo', first);
+  plan.call(FORMED + 12 * SECOND, CLIENT, 'readBack');
   for (const [position, host] of plan.hosts.entries())
     plan.call(FORMED + (14 + 3 * position) * SECOND, host, 'upgradeService');
   plan.call(plan.end - SECOND, CLIENT, 'transferTo', first);

@@ -6,8 +6,9 @@ import { readBack, write } from './ledger.ts';
 
 /* The operator and the clients of the cluster. They use only its ports. A run's plan calls the exported functions. */
 
-export { write };
+export { readBack, write };
 export { expectService, expectStableLeader } from './availability.ts';
+export { writeAndBackUp } from './backups.ts';
 export { expectNoAcknowledgement } from './lost-files.ts';
 export { useRegister } from './register.ts';
 export { crowd } from './strangers.ts';
