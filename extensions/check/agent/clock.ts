@@ -22,6 +22,9 @@ const CLOCK_FRAMES = 8;
 /** The timers that do not fire during a pause. */
 export const postponable = new WeakSet<object>();
 
+/** The callback that the user's code has given, by the function that postpones it. */
+export const givenCallbacks = new WeakMap<object, unknown>();
+
 /** A monotonic time in milliseconds, which tests cannot fake. */
 export function now(): number {
   return realNow();
@@ -111,14 +114,16 @@ export class RunnerClock {
     // NaN equals nothing, so a timer that starts or expires during a pause always restarts.
     const mark = (): number => (this.depth > 0 ? NaN : this.pauses);
     let startedAfter = mark();
-    const timer = original(() => {
+    const fireOrRestart = (): void => {
       if (startedAfter === mark()) {
         Reflect.apply(callback, timer, rest);
         return;
       }
       startedAfter = mark();
       timer.refresh();
-    }, delay) as NodeJS.Timeout;
+    };
+    givenCallbacks.set(fireOrRestart, callback);
+    const timer = original(fireOrRestart, delay) as NodeJS.Timeout;
     postponable.add(timer);
     return timer;
   }

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import timers from 'node:timers';
-import { MIN_DEADLINE_MS } from '../clock.ts';
+import { MIN_DEADLINE_MS, givenCallbacks } from '../clock.ts';
 import { contexts } from '../context.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
@@ -11,19 +11,19 @@ const CALLER_FRAMES = 12;
 /** A test sets a timeout to wait or to give up, and not to send a queue. */
 const TEST_FILE = /(?:^|[/._-])(?:tests?|specs?|e2e)(?:[._-][^/]*)?$|\/(?:tests?|__tests__|e2e)\/[^/]*$/;
 
-/** The timers that the user's code sets for one function, outside of requests. */
+/** The timers that the user's code sets for one function. */
 interface Job {
   readonly file: string;
-  /** Its timers that may still be set, with their delays in milliseconds. */
+  /** Its timers that may still be set, with their delays in milliseconds. That of a request's timeout is infinite, because it is postponed. */
   readonly timers: Map<object, number>;
   /** Whether one of them was pending at the end of some experiments. */
   hasSeenExperiments: boolean;
-  /** Whether it is known to take its work from a database or a collection that Lockstep restores. */
-  isRestored: boolean;
+  /** Whether it is known to take its work from a database or a collection that Lockstep restores, or from one request. */
+  isSafe: boolean;
 }
 
 const isSet = (timer: object): boolean => Reflect.get(timer, '_destroyed') !== true;
-const isSuspect = (job: Job | undefined): boolean => job?.hasSeenExperiments === true && !job.isRestored;
+const isSuspect = (job: Job | undefined): boolean => job?.hasSeenExperiments === true && !job.isSafe;
 
 /**
  * Follows the timers of the service's own background jobs. Such a job may send what requests have left in memory. Unless
@@ -43,7 +43,7 @@ export class BackgroundTimers {
 
   /** Whether the running code has been caused by a timer of a job that is not suspect. */
   get isInSafeJob(): boolean {
-    return this.running.getStore()?.isRestored === true;
+    return this.running.getStore()?.isSafe === true;
   }
 
   get hasSuspectJob(): boolean {
@@ -69,7 +69,7 @@ export class BackgroundTimers {
   /** Records that the running code has sent something to a database. */
   usedDatabase(): void {
     const job = contexts.getStore() === undefined ? this.running.getStore() : undefined;
-    if (job !== undefined) job.isRestored = true;
+    if (job !== undefined) job.isSafe = true;
   }
 
   beginExperiments(): void {
@@ -81,33 +81,38 @@ export class BackgroundTimers {
     for (const file of restoredFiles) this.restoredFiles.add(file);
     for (const job of this.jobs.values()) {
       job.hasSeenExperiments ||= [...job.timers.keys()].some(isSet);
-      job.isRestored ||= this.restoredFiles.has(job.file);
+      job.isSafe ||= this.restoredFiles.has(job.file);
     }
   }
 
-  /** A long interval skips its turns during experiments, as a long timeout is postponed. */
+  /**
+   * A long interval skips its turns during experiments, as a long timeout is postponed. A timeout of a request serves
+   * only that request if each copy sets its own. If they set none, it is to send their work too.
+   */
   private set(isInterval: boolean, [callback, delay, ...rest]: unknown[], set: AnyFunction): unknown {
     const context = contexts.getStore();
-    const isOfRequest = isInterval ? context?.isCopy === true : context !== undefined;
-    if (typeof callback !== 'function' || isOfRequest) return set(callback, delay, ...rest);
-    const [file = ''] = callerFiles(CALLER_FRAMES);
+    const [file = ''] = typeof callback === 'function' ? callerFiles(CALLER_FRAMES) : [];
     if (!isUserFile(file) || (!isInterval && TEST_FILE.test(file))) return set(callback, delay, ...rest);
-    const key = `${file} ${String(callback)}`;
-    const job = this.jobs.get(key) ?? {
-      file,
-      timers: new Map<object, number>(),
-      hasSeenExperiments: false,
-      isRestored: false,
-    };
-    this.jobs.set(key, job);
-    const run = (): unknown => Reflect.apply(callback, timer, rest);
+    const job = this.jobOf(file, String(givenCallbacks.get(callback as object) ?? callback));
+    if (context?.isCopy === true) {
+      job.isSafe ||= !isInterval;
+      return set(callback, delay, ...rest);
+    }
+    const run = (): unknown => Reflect.apply(callback as AnyFunction, timer, rest);
     const timer = set(() => {
       if (isInterval && this.isExperimenting && Number(delay) >= MIN_DEADLINE_MS) return;
       // An interval that a request has started serves the later ones too.
-      contexts.run(undefined, () => this.running.run(job, run));
+      contexts.run(isInterval || isSuspect(job) ? undefined : context, () => this.running.run(job, run));
     }, delay) as object;
     for (const each of job.timers.keys()) if (!isSet(each)) job.timers.delete(each);
-    job.timers.set(timer, Number(delay) || 0);
+    job.timers.set(timer, isInterval || context === undefined ? Number(delay) || 0 : Infinity);
     return timer;
+  }
+
+  private jobOf(file: string, source: string): Job {
+    const key = `${file} ${source}`;
+    const job = this.jobs.get(key) ?? { file, timers: new Map(), hasSeenExperiments: false, isSafe: false };
+    this.jobs.set(key, job);
+    return job;
   }
 }

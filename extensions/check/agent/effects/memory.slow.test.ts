@@ -152,3 +152,32 @@ describe('totals', () => {
     expect(tests.reports).toEqual(['withheld datagrams']);
   });
 });
+
+describe('a timeout that a request sets', () => {
+  const take = 'Object.keys([queue, (queue = {})][0])';
+  const files = {
+    'shared.js': queueModule(
+      'let timer, queue = {}',
+      'queue[id] = 1; timer ??= setTimeout(flush, 250)',
+      take,
+    ),
+    'own.js': queueModule('let queue = {}', 'setTimeout(() => ((queue[id] = 1), flush()), 250)', take),
+  };
+  const tests = new AgentProcess({ files });
+
+  it('keeps its effect if each copy sets its own', async () => {
+    const { port, count } = await provider();
+    await order(tests, './own.js', port);
+    await expect.poll(() => count('pay own'), { timeout: 10_000 }).toBe(1);
+    expect(count('pay ')).toBe(1);
+  });
+
+  it('is withheld if the copies rely on it', async () => {
+    const { port, count } = await provider();
+    await order(tests, './shared.js', port);
+    await expect
+      .poll(() => tests.reports, { timeout: 10_000 })
+      .toContain(`withheld requests to 127.0.0.1:${port}`);
+    expect(count('pay ')).toBe(0);
+  });
+});
