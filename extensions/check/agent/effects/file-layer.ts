@@ -86,6 +86,11 @@ export class FileLayer {
     return entryAt(this.locate(path));
   }
 
+  /** Returns where a whole tree is to be read. */
+  tree(path: string): string {
+    return this.stateOf(path) === 'mixed' ? this.own(path, 'kept') : this.locate(path);
+  }
+
   /** Returns a directory whose entries have the names and the types of those at a path. */
   listing(path: string): string {
     if (this.stateOf(path) !== 'mixed') return this.locate(path);

@@ -11,8 +11,8 @@ export interface FileOperation {
   readonly paths?: readonly (Diversion | null)[];
   /** Whether it changes the file whose descriptor is its first argument. */
   readonly changesDescriptor?: true;
-  /** What it returns, if that needs to be known. A `new directory` has a random name. */
-  readonly result?: 'descriptor' | 'path' | 'new directory';
+  /** What it returns, if that needs to be known. A new entry has a random name, and a file comes with its descriptor. */
+  readonly result?: 'descriptor' | 'path' | 'new directory' | 'new file';
 }
 
 const { O_APPEND, O_CREAT, O_RDWR, O_TRUNC, O_WRONLY } = constants;
@@ -29,6 +29,8 @@ const read =
 /** Diverts the reading of a directory. */
 export const list: Diversion = (layer, path) =>
   layer.isEmpty ? path : layer.listing(layer.resolve(path, true));
+
+const readTree: Diversion = (layer, path) => (layer.isEmpty ? path : layer.tree(layer.resolve(path, true)));
 
 const change =
   (follows: boolean): Diversion =>
@@ -62,6 +64,21 @@ const open =
     const isAppended = (flags & O_APPEND) !== 0 && (flags & O_RDWR) === 0;
     const content = (flags & O_TRUNC) !== 0 ? 'replaced' : isAppended ? 'appended' : 'kept';
     return changeFile(layer, layer.resolve(path, true), content);
+  };
+
+/** Diverts a function of `node:fs` that opens a file with the flag in its options, or else with this one. */
+export const openWithOptions =
+  (usual: string): Diversion =>
+  (layer, path, args) => {
+    const options = args.slice(usual === 'r' ? 1 : 2).find((arg) => typeof arg === 'object');
+    const flag = (options as { readonly flag?: string | number } | null | undefined)?.flag ?? usual;
+    if (typeof flag === 'number') return open(0)(layer, path, [flag]);
+    const meanings = { w: O_WRONLY | O_TRUNC, a: O_WRONLY | O_APPEND, '+': O_RDWR };
+    const flags = Object.entries(meanings).reduce(
+      (all, [sign, bits]) => all | (flag.includes(sign) ? bits : 0),
+      0,
+    );
+    return open(0)(layer, path, [flags]);
   };
 
 const unlink: Diversion = (layer, path) => changeFile(layer, layer.resolve(path, false), 'replaced');
@@ -101,10 +118,13 @@ const HARMLESS: FileOperation = {};
 const CHANGES_DESCRIPTOR: FileOperation = { changesDescriptor: true };
 
 /**
- * The functions of the binding through which `node:fs` and `node:fs/promises` reach the operating system, in all
- * supported versions of Node. A function that is missing here is blocked during experiments.
+ * The functions and the jobs of the binding through which `node:fs` and `node:fs/promises` reach the operating system, in all
+ * supported versions of Node. One that is missing here is blocked during experiments.
  */
 export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
+  CpDirJob: { paths: [readTree, copyInto] },
+  ReadFileJob: { paths: [open(1)] },
+  WriteFileJob: { paths: [open(1)] },
   access: { paths: [read(true)] },
   chmod: { paths: [changeAttributes(true)] },
   chown: { paths: [changeAttributes(true)] },
@@ -112,7 +132,7 @@ export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
   copyFile: { paths: [read(true), write] },
   // It creates the parent of the destination.
   cpSyncCheckPaths: { paths: [read(false), change(false)] },
-  cpSyncCopyDir: { paths: [change(true), copyInto] },
+  cpSyncCopyDir: { paths: [readTree, copyInto] },
   cpSyncOverrideFile: { paths: [read(true), unlink] },
   existsSync: { paths: [read(true)] },
   fchmod: CHANGES_DESCRIPTOR,
@@ -132,12 +152,14 @@ export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
   lutimes: { paths: [changeAttributes(false)] },
   mkdir: { paths: [makeDirectory], result: 'path' },
   mkdtemp: { paths: [makeTemporary], result: 'new directory' },
+  mkstemp: { paths: [makeTemporary], result: 'new file' },
   open: { paths: [open(1)], result: 'descriptor' },
   openFileHandle: { paths: [open(1)], result: 'descriptor' },
   read: HARMLESS,
   readBuffers: HARMLESS,
   readFileUtf8: { paths: [open(1)] },
   readdir: { paths: [list] },
+  readdirRecursive: { paths: [readTree] },
   readlink: { paths: [read(false)] },
   realpath: { paths: [read(true)], result: 'path' },
   rename: { paths: [change(false), change(false)] },

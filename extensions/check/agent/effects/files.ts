@@ -8,7 +8,7 @@ import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import { block } from './block.ts';
 import { FileLayer } from './file-layer.ts';
-import { FILE_OPERATIONS, list, write } from './file-operations.ts';
+import { FILE_OPERATIONS, list, openWithOptions, write } from './file-operations.ts';
 import type { Diversion, FileOperation } from './file-operations.ts';
 
 const { ftruncateSync, openSync } = fs;
@@ -30,6 +30,8 @@ export class Files {
   private sink: number | null = null;
   /** Whether the layer itself is using the binding. */
   private isInside = false;
+  /** Whether a function of `node:fs` is running with a diverted path. */
+  private hasDivertedPath = false;
 
   constructor(agent: Agent) {
     this.agent = agent;
@@ -40,6 +42,7 @@ export class Files {
     for (const [name, value] of Object.entries(binding))
       if (typeof value === 'function' && /^[a-z]/.test(name))
         patch(binding, name, (_self, args, call) => this.operate(name, args, call));
+    this.divertJobs(binding);
     // These have a binding of their own.
     for (const [owner, name] of [
       [fs, 'opendir'],
@@ -86,13 +89,47 @@ export class Files {
     return new FileLayer(join(settings.layerFolder, isolation.layer));
   }
 
+  /**
+   * Node 26 has classes that do a whole job in one step. `node:fs` has taken two of them from the binding before the
+   * agent starts, so the functions that use those are diverted instead. Any other job is blocked.
+   */
+  private divertJobs(binding: Record<string, unknown>): void {
+    const diverted = new WeakSet<object>();
+    for (const [name, Job] of Object.entries(binding)) {
+      if (typeof Job !== 'function' || !name.endsWith('Job')) continue;
+      patch<object>(Job.prototype as object, 'run', (job, args, run) => {
+        if (this.isDiverting && !diverted.has(job) && !this.hasDivertedPath && name !== 'ReadFileJob')
+          throw block(this.agent, `the file operation ${name}`);
+        return run(...args);
+      });
+      const construct = (_Job: unknown, args: unknown[]): object => {
+        const job = this.operate(name, args, (...given) => Reflect.construct(Job, given)) as object;
+        diverted.add(job);
+        return job;
+      };
+      binding[name] = new Proxy(Job, { construct });
+    }
+    if (!('WriteFileJob' in binding)) return;
+    for (const [name, flag] of Object.entries({ readFile: 'r', writeFile: 'w' }))
+      patch(fs, name, (_self, args, call) => {
+        if (!this.isDiverting) return call(...args);
+        const location = this.divert(this.layer, pathOf(args[0]), openWithOptions(flag), args);
+        this.hasDivertedPath = true;
+        try {
+          return call(location, ...args.slice(1));
+        } finally {
+          this.hasDivertedPath = false;
+        }
+      });
+  }
+
   private operate(name: string, args: readonly unknown[], call: AnyFunction): unknown {
     const operation = FILE_OPERATIONS[name];
     if (this.isInside) return call(...args);
     if (!this.isDiverting) {
       if (operation?.changesDescriptor === true || operation?.result !== undefined)
         this.agent.isolation.usedFile();
-      if (operation !== undefined && operation.result === 'descriptor' && this.inLayer.size > 0)
+      if ((operation?.result === 'descriptor' || operation?.result === 'new file') && this.inLayer.size > 0)
         return withResult(args, call, (opened) => (this.inLayer.delete(descriptorOf(opened)), opened));
       return call(...args);
     }
@@ -121,13 +158,21 @@ export class Files {
       }
       case 'path':
       case 'new directory':
-        return withResult(diverted, call, (location) => {
-          if (typeof location !== 'string' && !Buffer.isBuffer(location)) return location;
-          const path = layer.outside(String(location));
-          if (operation.result === 'new directory') this.inside(() => layer.mark(path));
-          return Buffer.isBuffer(location) ? Buffer.from(path) : path;
+        return withResult(diverted, call, (location) => this.pathFor(layer, location, operation));
+      case 'new file':
+        return withResult(diverted, call, (file) => {
+          this.inLayer.add(descriptorOf(file));
+          return [this.pathFor(layer, (file as unknown[])[0], operation), descriptorOf(file)];
         });
     }
+  }
+
+  /** Returns the path that a result stands for, and takes a new entry into the layer. */
+  private pathFor(layer: FileLayer, location: unknown, { result }: FileOperation): unknown {
+    if (typeof location !== 'string' && !Buffer.isBuffer(location)) return location;
+    const path = layer.outside(String(location));
+    if (result !== 'path') this.inside(() => layer.mark(path));
+    return Buffer.isBuffer(location) ? Buffer.from(path) : path;
   }
 
   private descriptorFor(layer: FileLayer, descriptor: number, { changesDescriptor }: FileOperation): number {
@@ -161,8 +206,7 @@ export class Files {
 
   private openDirectory(given: unknown, rest: readonly unknown[], call: AnyFunction): unknown {
     if (!this.isDiverting) return call(given, ...rest);
-    const path = given instanceof URL ? fileURLToPath(given) : given;
-    return call(this.divert(this.layer, path, list, []), ...rest);
+    return call(this.divert(this.layer, pathOf(given), list, []), ...rest);
   }
 
   private inside<T>(work: () => T): T {
@@ -176,8 +220,16 @@ export class Files {
   }
 }
 
+/** Node accepts any object that looks like a URL. */
+const pathOf = (given: unknown): unknown =>
+  typeof Reflect.get(Object(given) as object, 'href') === 'string' ? fileURLToPath(given as URL) : given;
+
 const descriptorOf = (opened: unknown): unknown =>
-  typeof opened === 'number' ? opened : Reflect.get(Object(opened) as object, 'fd');
+  typeof opened === 'number'
+    ? opened
+    : Array.isArray(opened)
+      ? opened[1]
+      : Reflect.get(Object(opened) as object, 'fd');
 
 /** Calls a function of the binding, and maps its result, whether that is returned, promised or passed to a callback. */
 function withResult(args: readonly unknown[], call: AnyFunction, map: (result: unknown) => unknown): unknown {

@@ -53,7 +53,10 @@ it.each(['fs', 'fs/promises', 'child_process'])('lists each function of %s', (mo
 it('knows each function of the binding for files', () => {
   const functions = Object.entries(
     (Reflect.get(process, 'binding') as (name: string) => object)('fs'),
-  ).filter(([name, value]) => typeof value === 'function' && /^[a-z]/.test(name));
+  ).filter(
+    ([name, value]) =>
+      typeof value === 'function' && !['FSReqCallback', 'FileHandle', 'StatWatcher'].includes(name),
+  );
   expect(functions.map(([name]) => name).filter((name) => !(name in FILE_OPERATIONS))).toEqual([]);
 });
 

@@ -43,6 +43,7 @@ const ON_PATH = {
   lutimes: (c) => [at(c, 'link'), 1, 1],
   mkdir: (c) => [at(c, 'new/deep'), { recursive: true }],
   mkdtemp: (c) => [at(c, 'new-')],
+  ...(fs.mkstemp && { mkstemp: (c) => [at(c, 'new-')] }),
   open: (c) => [at(c, 'file'), 'w'],
   rename: (c) => [at(c, 'folder'), at(c, 'new')],
   rm: (c) => [at(c, 'folder'), { recursive: true }],
@@ -115,7 +116,10 @@ const WAYS = {
     ...Object.fromEntries([
       ...Object.entries(ON_PATH).map(([name, args]) => [
         name,
-        async (c) => (await fs.promises[name](...args(c)))?.close?.(),
+        async (c) => {
+          const result = await fs.promises[name](...args(c));
+          await (result?.handle ?? result)?.close?.();
+        },
       ]),
       ...Object.entries(ON_HANDLE).map(([name, args]) => [
         `handle.${name}`,
