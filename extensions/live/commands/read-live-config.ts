@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { LiveControllerConfig, HostAndPort } from '../../../extensions/live/index.ts';
+import { shellQuote } from '../../../reports/shell.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { readController } from '../../../runner/built-in/default-system.ts';
 import type { ControllerFile } from '../../../runner/built-in/default-system.ts';
@@ -48,7 +49,7 @@ export function readLiveConfig(path: string, { directory, environment }: Command
       key: resolvePath(key),
       ca: resolvePath(ca),
     },
-    file: path,
+    file: shellQuote(path),
     dataDir: resolvePath(dataDir),
     seeds: value.seeds,
     additionalTrustDomains: server.additionalTrustDomains,

@@ -59,7 +59,7 @@ export interface LiveControllerConfig {
   /** The addresses of other controllers, which this one never stops trying to reach. */
   readonly seeds: readonly string[];
   readonly identity: IdentityFiles;
-  /** The path of the configuration file, for the commands in messages. */
+  /** The path of the configuration file, quoted for the commands in messages. */
   readonly file?: string;
   /** The directory that holds the controller's persistent state. */
   readonly dataDir: string;

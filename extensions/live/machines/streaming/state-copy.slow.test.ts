@@ -103,6 +103,23 @@ it('postpones commands until it has read the items of an async snapshot that are
   expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
 });
 
+it('takes a snapshot that falls due within a batch at the end of that batch', async () => {
+  const copy = await StateCopy.create(machine, newFolder());
+  copy.apply([`0 ${'x'.repeat(100)}`]);
+  await copy.journal.flush();
+  copy.apply(['1'], () => false);
+  const writing = copy.runMaintenance(
+    () => 1,
+    () => copy.apply(['2']),
+  );
+  copy.apply(['1']);
+  await writing;
+  await copy.journal.flush();
+  await copy.close();
+  expect(copy.snapshotFor(3)?.position).toBe(2);
+  expect((await StateCopy.open(machine, copy.folder, 3)).query(null)).toEqual(['0', '1', '2']);
+});
+
 it('a state copy writes at most twice as many bytes of snapshots as of commands, and deletes old snapshots', async () => {
   const copy = await StateCopy.create(machine, newFolder());
   const snapshots = new Map<string, number>();

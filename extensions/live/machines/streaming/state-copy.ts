@@ -37,8 +37,10 @@ export class StateCopy<M extends StreamingMachineTypes> {
   private readonly snapshotJitter = 1 + Math.random() / 4;
   /** The next batch, once it has begun. The state may then be between two positions, and must get no snapshot. */
   private current: { readonly text: string; readonly run: BatchRun<M['Command'], M['Result']> } | null = null;
-  /** Whether a snapshot is reading the state, which no command may change meanwhile. */
+  /** Whether a snapshot is reading the state, or is about to. No further batch may begin meanwhile. */
   private isBeingRead = false;
+  /** Continues a snapshot that waits for the end of the current batch. */
+  private onBatchEnd = (): void => {};
   private maintenance: Promise<void> | null = null;
 
   private constructor(
@@ -110,11 +112,12 @@ export class StateCopy<M extends StreamingMachineTypes> {
     settle = acceptFailures,
     entry: Omit<BatchId, 'key'> = { version: 0, term: null },
   ): readonly Outcome<M['Result']>[] | null {
-    if (this.isBeingRead) return null;
+    if (this.isBeingRead && this.current === null) return null;
     const { text, run } = (this.current ??= this.begin(JSON.stringify(commands)));
     if (!settle({ key: this.position, version: entry.version, term: entry.term }, run)) return null;
     this.current = null;
     this.journal.add(text);
+    this.onBatchEnd();
     return run.outcomes;
   }
 
@@ -171,6 +174,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
 
   async close(): Promise<void> {
     this.closing.abort();
+    this.onBatchEnd();
     await this.maintenance?.catch(() => undefined);
     await this.journal.close();
   }
@@ -188,9 +192,16 @@ export class StateCopy<M extends StreamingMachineTypes> {
   /** Returns the items of the state as it is now. If they are read from it later, commands wait until the last one. */
   private items(resume: () => void): Iterable<unknown> | AsyncIterable<unknown> {
     const items = this.machine.snapshot(this.state);
-    if (Symbol.iterator in items || !(Symbol.asyncIterator in items) || this.machine.hasFrozenItems === true)
+    if (
+      Symbol.iterator in items ||
+      !(Symbol.asyncIterator in items) ||
+      this.machine.hasFrozenItems === true
+    ) {
+      this.isBeingRead = false;
+      // The caller has yet to copy the items, or to read the first one.
+      queueMicrotask(resume);
       return items;
-    this.isBeingRead = true;
+    }
     return followedBy(items, () => {
       this.isBeingRead = false;
       resume();
@@ -203,7 +214,11 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const last = this.snapshots.at(-1);
     const isDue =
       last !== undefined && this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes;
-    if (isDue && this.current === null) {
+    if (isDue) {
+      this.isBeingRead = true;
+      // A leader whose commands keep failing is nearly always within a batch.
+      if (this.current !== null) await new Promise<void>((resolve) => (this.onBatchEnd = resolve));
+      if (signal.aborted) return;
       this.journal.rotate();
       const write = async (): Promise<SnapshotFile> =>
         writeSnapshot(this.folder, this.position, this.items(resume), signal);
