@@ -62,7 +62,7 @@ export function reportByCommand<D, T extends ProcessTypes>(
   writeFileWhole(resolve(file), writer.fileOf(input, result.violation.property));
   const limit =
     shrinkMs === Infinity ? [] : ['--shrink-for', `${Math.ceil(Math.max(MIN_SHRINK_MS, shrinkMs))}ms`];
-  const { code, lines } = runCommand('--scenario', file, '--out', out, '--jobs', '1', ...limit);
+  const { code, lines } = runCommand(['--scenario', file, '--out', out, '--jobs', '1', ...limit]);
   if (code === 1) return [...lines, '', `${position}.`];
   printNow(`${location.test}: the command does not reproduce the violation with ${file}`);
   return null;
@@ -90,11 +90,11 @@ export function replayByCommand<D, T extends ProcessTypes>(
         'without LOCKSTEP_REPLAY.',
     );
   }
-  const { code, lines } = runCommand(
+  const { code, lines } = runCommand([
     'replay',
     file,
     ...(gate.requireComplete === true ? ['--require-complete'] : []),
-  );
+  ]);
   return {
     // The exit code has already taken `requireComplete` into account.
     verdict: { outcome: code === 0 ? 'passed' : 'violated', isSample: true },
@@ -105,7 +105,7 @@ export function replayByCommand<D, T extends ProcessTypes>(
 
 /** Returns the hash of a trace's run with the current code, or undefined if it cannot be replayed. */
 function hashOfReplay(file: string): string | undefined {
-  const { lines } = runCommand('replay', file, '--nearby', '0', '--json');
+  const { lines } = runCommand(['replay', file, '--nearby', '0', '--json'], 'ignore');
   return (JSON.parse(lines.join('\n')) as { readonly hash?: string }).hash;
 }
 
@@ -118,11 +118,14 @@ function writerOf<D>({ spec }: { readonly spec: (input: D) => unknown }): Scenar
   return WRITERS.get(spec) as ScenarioWriter<D> | undefined;
 }
 
-/** Runs the command to its end. Its progress, warnings and errors appear at once. */
-function runCommand(...argv: readonly string[]): { readonly code: number | null; readonly lines: string[] } {
+/** Runs the command to its end. By default, its progress, warnings and errors appear at once. */
+function runCommand(
+  argv: readonly string[],
+  stderr: 'inherit' | 'ignore' = 'inherit',
+): { readonly code: number | null; readonly lines: string[] } {
   const program = fileURLToPath(new URL('cli/lockstep.mjs', PACKAGE_ROOT));
   const { status, stdout, error } = spawnSync(process.execPath, [program, ...argv], {
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', stderr],
     encoding: 'utf8',
     maxBuffer: MAX_OUTPUT_BYTES,
   });
