@@ -63,7 +63,7 @@ export {
   FAULT_KINDS,
   descriptorOf,
   effectOf,
-  endsConnection,
+  isInstant,
   fieldsOf,
   isFaultKey,
   stoppedNode,

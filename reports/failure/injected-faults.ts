@@ -1,4 +1,4 @@
-import { effectOf, endsConnection, stoppedNode } from '../../sim/index.ts';
+import { effectOf, isInstant, stoppedNode } from '../../sim/index.ts';
 import type { Fault, LinkCondition, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { firingOf } from './fired-faults.ts';
 import { effectsOf, lostBy, nodeOf, senderOf } from './trace-fields.ts';
@@ -20,7 +20,7 @@ export function injectedFaults(events: readonly TraceEvent[]): readonly Injected
     // A pause that waits for a reading of the clock may begin much later, or never.
     const from = fault.kind === 'pause' && fault.when !== undefined ? firingOf(event, events)?.at : event.t;
     if (from === undefined) return [];
-    const lasting = endsConnection(fault) ? 0 : 'for' in fault ? (fault.for ?? Infinity) : Infinity;
+    const lasting = isInstant(fault) ? 0 : 'for' in fault ? (fault.for ?? Infinity) : Infinity;
     return [{ at, fault, from, until: from + lasting }];
   });
 }

@@ -144,7 +144,7 @@ function isAt(fault: Fault, node: unknown): boolean {
 function durationOf(fault: Fault): Micros {
   const effect = effectOf(fault);
   if (effect.kind === 'crash') return effect.signal === undefined ? Infinity : 0;
-  if (effect.kind === 'deploy' || effect.kind === 'endConnection') return 0;
+  if (effect.kind === 'deploy' || effect.kind === 'endConnection' || effect.kind === 'redeliver') return 0;
   return ('for' in fault ? fault.for : undefined) ?? Infinity;
 }
 

@@ -5,7 +5,17 @@ import type { FaultField } from './descriptor/fault-field.ts';
 import { faultKey } from './descriptor/fault-key.ts';
 import type { FaultKey } from './descriptor/fault-key.ts';
 import { diskCorrupt, diskFull, diskSlow, diskWipe, syncError } from './kinds/disk-faults.ts';
-import { clog, cut, duplicate, flap, isolate, lossy, partition, slow } from './kinds/network-faults.ts';
+import {
+  clog,
+  cut,
+  duplicate,
+  flap,
+  isolate,
+  lossy,
+  partition,
+  redeliver,
+  slow,
+} from './kinds/network-faults.ts';
 import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
 import { abandon, blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
 import { heal, restart, start } from './kinds/repairs.ts';
@@ -21,6 +31,7 @@ export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {
   lossy,
   duplicate,
   clog,
+  redeliver,
   reset,
   terminate,
   blackhole,
@@ -98,7 +109,8 @@ export function stoppedNode(fault: Fault): NodeRef | null {
     : null;
 }
 
-/** Whether a fault ends one connection, and so has no duration. */
-export function endsConnection(fault: Fault): boolean {
-  return effectOf(fault).kind === 'endConnection';
+/** Whether a fault is over at once, like the end of one connection, and so has no duration. */
+export function isInstant(fault: Fault): boolean {
+  const { kind } = effectOf(fault);
+  return kind === 'endConnection' || kind === 'redeliver';
 }

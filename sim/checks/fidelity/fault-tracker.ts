@@ -161,6 +161,7 @@ const SUBJECTS = {
   diskFull: 'disk',
   syncError: 'disk',
   heal: 'node',
+  redeliver: 'node',
   blackhole: 'node',
   abandon: 'node',
   crash: 'node',

@@ -229,6 +229,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       case 'restart':
         // The node's start is reported separately, through `onStart`.
         return;
+      case 'redeliver':
+        return this.trackRedelivery(fault.node);
       case 'blackhole':
       case 'abandon':
         // These happen inside a program, and change no link.
@@ -236,6 +238,12 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       default:
         fault satisfies never;
     }
+  }
+
+  private trackRedelivery(receiver: string): void {
+    const to = this.nodeByName(receiver)?.node;
+    if (to === undefined) return;
+    for (const { node } of this.nodes) this.links.between(node, to).redeliveredAt = this.view.now;
   }
 
   /** Records the start or end of a pause. The clock of a suspended machine stops during the pause. */
@@ -272,6 +280,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     const link = this.links.between(from, to);
     const took = now - sentAt;
     this.node(to).inputSince = sentAt + link.everMin;
+    if (sentAt <= link.redeliveredAt) return;
     // Fast path: a message with an ordinary delay on an undisturbed link needs no further check.
     const usual = sentAt > link.quietSince && took >= link.min && took <= link.max && !this.keepsOrder;
     if (usual && sentAt !== link.sample.sentAt) return;

@@ -33,6 +33,8 @@ export class LinkRecord {
   changedAt: Micros = -1;
   everMin: Micros;
   everMax: Micros;
+  /** The time of the last `redeliver`. A message that was sent until then may be a copy of any age. */
+  redeliveredAt: Micros = -1;
   /** The latest send time of any message that was delivered. */
   lastSentAt: Micros = -1;
   /**

@@ -66,6 +66,8 @@ export type FaultEffect =
       readonly disk: 'blank' | 'corrupt';
       readonly for: Micros;
     }
+  /** Delivers the first message of each kind on each link to the node again. */
+  | { readonly kind: 'redeliver'; readonly node: NodeRef }
   /** Makes the node's program end one connection, in the way that `signal` specifies. */
   | { readonly kind: 'endConnection'; readonly node: NodeRef; readonly signal: string };
 

@@ -179,6 +179,20 @@ export const duplicate: FaultDescriptor<'duplicate'> = {
   simpler: (fault) => (fault.rate < 1 ? [{ ...fault, rate: 1 }] : []),
 };
 
+/** Copies of a node's earliest messages that arrive at any later time. */
+export const redeliver: FaultDescriptor<'redeliver'> = {
+  kind: 'redeliver',
+  scope: 'any',
+  fields: { node: NODE },
+  syntax: 'flat',
+  doc: 'Delivers again the first message of each kind that each other member has sent to this one. It has no effect on a program.',
+  noun: ['redelivery', 'redeliveries'],
+  label: 'late copies',
+  describe: ({ node }) => `redeliver the first message of each kind to ${node}`,
+  effect: ({ node }) => ({ kind: 'redeliver', node }),
+  simpler: () => [],
+};
+
 /** A directed link that holds its messages back. */
 export const clog: FaultDescriptor<'clog'> = {
   kind: 'clog',

@@ -109,6 +109,8 @@ export type Fault =
       readonly rate: number;
       readonly for?: Micros;
     }
+  /** Delivers to a node a late copy of the first message of each kind that each other member has sent to it. */
+  | { readonly kind: 'redeliver'; readonly node: NodeRef }
   /** Holds back all messages on the link, then delivers them in order. */
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
   /** Drops all further packets of one TCP connection of a program, while new connections work. */

@@ -45,6 +45,7 @@ const NEEDS: Readonly<Record<StatedFault, Need | null>> = {
   slow: A_NODE,
   lossy: A_NODE,
   duplicate: A_NODE,
+  redeliver: TWO_NODES,
   flap: A_NODE,
   diskSlow: A_NODE,
   diskFull: A_NODE,

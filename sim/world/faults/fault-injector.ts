@@ -267,6 +267,8 @@ export class FaultInjector<T extends ProcessTypes> {
         }
         if (machine.starts > 0) this.power.scheduleStart(machine, world.now + effect.for);
         return true;
+      case 'redeliver':
+        return machine.up && machine.program === null && this.links.redeliver(machine.index);
       case 'endConnection':
         return machine.up && sendSignal(world, machine, effect.signal);
     }

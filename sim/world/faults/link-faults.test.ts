@@ -216,3 +216,25 @@ const toClient: NonNullable<Script['input']> = (input, out, state) => {
   out.setTimer(0, 10 * MILLISECOND, 10 * MILLISECOND);
   if (state.self === 0) out.send(2, payloadOf('word'));
 };
+
+describe('the fault redeliver', () => {
+  const REDELIVER = { kind: 'redeliver', node: 'b' } as const;
+
+  /** Returns the send times of the messages from a that arrive at 500 ms and are older than the latency. */
+  const lateCopies = (...earlier: (readonly [number, Fault])[]) =>
+    runScripted({ script: chatterScript, faults: [...earlier, [500 * MILLISECOND, REDELIVER]] })
+      .events.filter(({ e, t, from, sentAt }) => e === 'deliver' && from === 'a' && t - sentAt > MILLISECOND)
+      .map(({ t, sentAt }) => [sentAt, t]);
+
+  it('delivers the first message of a link again, with its original send time', () => {
+    expect(lateCopies()).toEqual([[10 * MILLISECOND, 500 * MILLISECOND]]);
+  });
+
+  it('does so although the link has been cut in between', () => {
+    expect(lateCopies([100 * MILLISECOND, { kind: 'isolate', node: 'b', for: MILLISECOND }])).toHaveLength(1);
+  });
+
+  it('delivers nothing over a link that is cut', () => {
+    expect(lateCopies([100 * MILLISECOND, { kind: 'isolate', node: 'b' }])).toEqual([]);
+  });
+});

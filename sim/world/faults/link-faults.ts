@@ -49,6 +49,12 @@ export class LinkFaults<T extends ProcessTypes> {
     }
   }
 
+  /** Delivers to a node the first messages of the other members again. Returns whether there were any. */
+  redeliver(node: NodeIndex): boolean {
+    const senders = this.world.machines.filter(({ member, index }) => member && index !== node);
+    return senders.filter(({ index }) => this.network.redeliver(this.network.link(index, node))).length > 0;
+  }
+
   /** Ends a fault. Returns it, or null if it had ended already. */
   end(serial: number): Fault | null {
     const found = this.active.find((active) => active.serial === serial);

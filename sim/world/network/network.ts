@@ -74,7 +74,7 @@ export class Network<T extends ProcessTypes> {
     world.counts.sent += 1;
     world.hooks.send(from, to, payload, kind);
     // Always draw the delay, so that a loss or a cut does not change the delays of other messages.
-    const stream = link.delays[kind] ?? this.openStream(link, link.delays, kind, '');
+    const stream = link.delays[kind] ?? this.onFirstMessage(link, payload, kind);
     const min = link.latencyMin;
     const delay = min === link.latencyMax ? min : stream.int(min, link.latencyMax);
     if (link.cut) {
@@ -100,6 +100,16 @@ export class Network<T extends ProcessTypes> {
         this.dispatch(link, leaves, twice.int(min, link.latencyMax), payload, kind);
       }
     }
+  }
+
+  /** Delivers the first message of each kind on a link again, unless the link is cut. Returns whether it did. */
+  redeliver(link: Link<T>): boolean {
+    if (link.cut) return false;
+    for (const { payload, kind, sentAt, cause } of link.firstMessages) {
+      this.world.counts.duplicated += 1;
+      Object.assign(this.dispatch(link, this.world.now, 0, payload, kind), { sentAt, cause });
+    }
+    return link.firstMessages.length > 0;
   }
 
   /** Whether an arriving message was in flight when its link was cut, and is therefore lost. */
@@ -140,7 +150,13 @@ export class Network<T extends ProcessTypes> {
     if (earliest > link.lastArrival) link.lastArrival = earliest;
   }
 
-  private dispatch(link: Link<T>, leaves: Micros, delay: Micros, payload: Payload<T>, kind: number): void {
+  private dispatch(
+    link: Link<T>,
+    leaves: Micros,
+    delay: Micros,
+    payload: Payload<T>,
+    kind: number,
+  ): WorldEvent<T> {
     const world = this.world;
     const arrival = leaves + delay;
     const event = world.pool.take(arrival, link.asks ? CLIENT_REQUEST : MESSAGE, link.to);
@@ -164,10 +180,11 @@ export class Network<T extends ProcessTypes> {
       }
       link.heldTail = event;
       this.fate = 'held';
-      return;
+      return event;
     }
     this.enqueue(link, event);
     this.fate = 'sent';
+    return event;
   }
 
   private enqueue(link: Link<T>, event: WorldEvent<T>): void {
@@ -196,6 +213,12 @@ export class Network<T extends ProcessTypes> {
     const link = new Link<T>(from, to, carriesRequests, profile);
     this.links[from * this.nodeCount + to] = link;
     return link;
+  }
+
+  /** Remembers the first message of a kind on a link, and returns the stream of that kind's delays. */
+  private onFirstMessage(link: Link<T>, payload: Payload<T>, kind: number): Stream {
+    link.firstMessages.push({ payload, kind, sentAt: this.world.now, cause: this.world.events });
+    return this.openStream(link, link.delays, kind, '');
   }
 
   private openStream(link: Link<T>, into: (Stream | undefined)[], kind: number, purpose: string): Stream {

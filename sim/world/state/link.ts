@@ -3,7 +3,7 @@ import type { MicrosRange } from '../../primitives/plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { LinkView } from '../../checks/property/world-view.ts';
 import type { Stream } from '../../primitives/random/stream.ts';
-import type { WorldEvent } from './world-event.ts';
+import type { Payload, WorldEvent } from './world-event.ts';
 
 /**
  * The effect of one fault on one link. If several faults affect a link, the most severe value of each field
@@ -24,6 +24,14 @@ export interface LinkProfile {
   readonly latency: MicrosRange;
   readonly loss: number;
   readonly duplicate: number;
+}
+
+/** A message as it was sent. `cause` is the number of the event that has sent it. */
+interface FirstMessage<T extends ProcessTypes> {
+  readonly payload: Payload<T>;
+  readonly kind: number;
+  readonly sentAt: Micros;
+  readonly cause: number;
 }
 
 /** The profile of a link between two nodes on the same host. Network faults do not affect it. */
@@ -75,6 +83,8 @@ export class Link<T extends ProcessTypes> {
   readonly delays: (Stream | undefined)[] = [];
   readonly losses: (Stream | undefined)[] = [];
   readonly duplicates: (Stream | undefined)[] = [];
+  /** The first message of each kind, in the order of sending, for the fault `redeliver`. */
+  readonly firstMessages: FirstMessage<T>[] = [];
 
   private readonly effects: LinkEffect[] = [];
   private snapshot: LinkView | null = null;
