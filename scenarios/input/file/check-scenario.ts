@@ -165,6 +165,8 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
     const names = [...known.members, ...clients, ...others, ...regions];
     const takesSymbols = of !== 'located';
     if (names.includes(name) || (takesSymbols && (SYMBOLS.includes(name) || isParticipant(name)))) continue;
+    // Seeds delay the messages of the outsiders that an operator asks to join, and shrinking writes that down.
+    if (of !== 'member' && takesSymbols && isOutsider(name)) continue;
     const choices = [
       `ctrl1 to ${known.members.at(-1) ?? ''}`,
       ...clients.slice(-1).map((last) => `client1 to ${last}`),

@@ -40,7 +40,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
           ),
           optional(
             'via',
-            member,
+            joiner,
             'The controller that receives the request, which can be the joining node itself. Default: any controller.',
           ),
           optional(
