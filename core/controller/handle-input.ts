@@ -12,7 +12,13 @@ import {
 import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
 import { commitsEarlierConfiguration } from './known-configuration.ts';
 import { handleHttpRequest } from './health/health.ts';
-import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, withoutCluster } from './leaderless/leaderless.ts';
+import {
+  leaderlessSettings,
+  onLeaderlessTimer,
+  onLeaderLost,
+  onLeaderSeen,
+  withoutCluster,
+} from './leaderless/leaderless.ts';
 import { listControllers } from './list-controllers.ts';
 import {
   checkPreference,
@@ -145,7 +151,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
       port.repairAfter(settings.stateSyncInterval);
       return withStatus(state, reconcile(state.status, statusContext(state, now), 'repair', port));
     case LEADERLESS: {
-      const leaderless = onLeaderlessTimer(state.leaderless, settings.leaderless, now, port);
+      const leaderless = onLeaderlessTimer(state.leaderless, leaderlessSettings(settings), now, port);
       return makeController({ ...state, leaderless, forwarded: state.forwarded, awaited: state.awaited });
     }
     case FORWARDING:
@@ -342,10 +348,10 @@ function afterRaftStep(
     leaderless = withoutCluster(leaderless);
   } else if (raft.leader < 0) {
     if (before.leader >= 0 || !isInitialised(before)) {
-      leaderless = onLeaderLost(leaderless, settings.leaderless, now, port);
+      leaderless = onLeaderLost(leaderless, leaderlessSettings(settings), now, port);
     }
   } else if (raft.leader !== before.leader) {
-    leaderless = onLeaderSeen(leaderless, settings.leaderless, now, port);
+    leaderless = onLeaderSeen(leaderless, raft.leader, settings.leaderless, now, port);
   }
   if (raft.leader !== before.leader) {
     status = onLeaderChanged(status, context, port);

@@ -5,7 +5,7 @@ export type { ClientRequest } from './client-request.ts';
 export { handleHttpRequest, healthJson } from './health/health.ts';
 export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';
-export { goDuration, leaderlessLine, logLineText, printLogLine } from './log/log-line.ts';
+export { goDuration, briefLeadersLine, leaderlessLine, logLineText, printLogLine } from './log/log-line.ts';
 export type { LogLine } from './log/log-line.ts';
 export { knownConfiguration } from './known-configuration.ts';
 export { listControllers } from './list-controllers.ts';
@@ -32,6 +32,8 @@ export type { ControllerSettings, HeartbeatSettings, LeaderlessSettings } from '
 export type { ControllerDurable, ControllerState } from './state.ts';
 export type { LeaderView, StatusHeartbeat, StatusState } from './status/status-state.ts';
 export { deadlineOf, timeoutOf } from './status/status-state.ts';
+export { LIMITS, limitOf } from './limits.ts';
+export { reportedStatus } from './status/leader-report.ts';
 export { isOnline, isOnlineLocally } from './status/status.ts';
 export type { InitialConfiguration, BootstrapDurable } from './bootstrap/index.ts';
 export type { DiscoverySettings, Hint } from './discovery/index.ts';

@@ -80,7 +80,7 @@ export interface ListedController {
   readonly isLeader: boolean;
   readonly isSelf: boolean;
   /**
-   * Whether the responding controller lists this member as online. A reachable leader's view takes precedence
+   * Whether the responding controller lists this member as online. A leader's recent view takes precedence
    * over its own.
    */
   readonly online: boolean;
@@ -124,6 +124,8 @@ export type ControllerNote =
   /** A change of a replicated status record has been applied. */
   | { readonly kind: 'audit'; readonly audit: StatusAudit }
   | { readonly kind: 'leaderless'; readonly level: 'warning' | 'critical'; readonly timeSinceLeader: Micros }
+  /** Follows a leaderless warning, if these leaders have come and gone in its period without staying long enough to end it. */
+  | { readonly kind: 'brief-leaders'; readonly leaders: readonly NodeId[] }
   | { readonly kind: 'leaderless-ended'; readonly episode: LeaderlessEpisode }
   /** This controller's view of the cluster has changed (requirement S0.6). */
   | { readonly kind: 'cluster-event'; readonly event: ClusterEvent };

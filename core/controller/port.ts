@@ -314,9 +314,10 @@ export class Port
     this.out.note({ kind: 'audit', audit });
   }
 
-  report(level: 'warning' | 'critical', timeSinceLeader: Micros): void {
+  report(level: 'warning' | 'critical', timeSinceLeader: Micros, briefLeaders: readonly NodeId[]): void {
     this.events.emit({ kind: 'leaderless-threshold' });
     this.out.note({ kind: 'leaderless', level, timeSinceLeader });
+    if (briefLeaders.length > 0) this.out.note({ kind: 'brief-leaders', leaders: briefLeaders });
   }
 
   ended(episode: LeaderlessEpisode): void {

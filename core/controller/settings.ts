@@ -4,13 +4,14 @@ import type { DiscoverySettings } from './discovery/index.ts';
 import type { EvictionSettings } from './eviction/eviction.ts';
 import type { GossipSettings } from './gossip/index.ts';
 import type { JoinSettings } from './joining/index.ts';
+import type { LoweredLimits } from './limits.ts';
 import type { OperateSettings, PreferredSettings } from './operating/index.ts';
 
 /** Timeouts and intervals of joins. */
 export type JoinTimes = Omit<JoinSettings, 'parseAddress'>;
 
 /** A controller's settings, as in its YAML. Durations are microseconds of local time. */
-export interface ControllerSettings {
+export interface ControllerSettings extends LoweredLimits {
   readonly raft: RaftOptions;
   readonly heartbeat: HeartbeatSettings;
   /**

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import type { LoweredLimits } from '../limits.ts';
 
 /** A node of the deployment, as reported by the node itself. */
 export interface Contact {
@@ -86,7 +87,7 @@ export interface DiscoverySettings {
 }
 
 /** The controller state that discovery reads. */
-export interface DiscoveryContext {
+export interface DiscoveryContext extends LoweredLimits {
   /** This node's identity. */
   readonly self: Contact;
   readonly settings: DiscoverySettings;

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { limitOf } from '../limits.ts';
 import type { Contact, DiscoveryContext, ContactRefusal } from './discovery-port.ts';
 
 /** An entry in the table of discovered nodes. */
@@ -45,11 +46,6 @@ export function seesCluster(state: DiscoveryState): boolean {
   return state.known.some(({ contact }) => contact !== null && contact.cluster !== 0);
 }
 
-/**
- * The maximum number of discovered nodes besides the seeds. A limit is needed because a response may list any
- * number of nodes.
- */
-const KNOWN_MAX = 64;
 /** The number of unanswered hellos after which a node no longer counts as a contact. */
 const CONTACT_MISSES = 3;
 /** The number of unanswered hellos after which a node is forgotten, unless it is a seed. */
@@ -90,7 +86,12 @@ export function withDiscoveredNode(
 /** Adds a node from a hint; returns the same state if the node is known or the table is full. */
 export function withHint(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   if (node === context.self.node || state.known.some((each) => each.node === node)) return state;
-  return withDiscoveredNode(state, { node, contact: null, missed: 1, refused: null }, context);
+  return withDiscoveredNode(state, unmet(node), context);
+}
+
+/** Returns the entry of a node that is about to get its first hello. */
+function unmet(node: NodeId): DiscoveredNode {
+  return { node, contact: null, missed: 1, refused: null };
 }
 
 /**
@@ -99,7 +100,9 @@ export function withHint(state: DiscoveryState, node: NodeId, context: Discovery
  */
 export function withMember(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   const entry = state.known.find((each) => each.node === node);
-  if (entry === undefined) return withHint(state, node, context);
+  // The configuration bounds the members, so they are added even to a full table.
+  if (entry === undefined)
+    return node === context.self.node ? state : { ...state, known: inserted(state.known, unmet(node)) };
   if (entry.missed < FORGET_MISSES) return state;
   const { contact, refused } = entry;
   return withDiscoveredNode(state, { node, contact, missed: FORGET_MISSES - 1, refused }, context);
@@ -112,13 +115,17 @@ function insertNode(
 ): readonly DiscoveredNode[] {
   const others = known.filter(({ node }) => !context.settings.seeds.includes(node));
   let kept = known;
-  if (others.length >= KNOWN_MAX) {
+  if (others.length >= limitOf('knownNodes', context)) {
     const worst = leastResponsive(others);
     // A hinted node replaces neither a responding node nor one that was tried only once.
     if (worst === null || (entry.contact === null && worst.missed < 2)) return known;
     kept = known.filter((each) => each !== worst);
   }
-  return [...kept, entry].sort((a, b) => a.node - b.node);
+  return inserted(kept, entry);
+}
+
+function inserted(known: readonly DiscoveredNode[], entry: DiscoveredNode): readonly DiscoveredNode[] {
+  return [...known, entry].sort((a, b) => a.node - b.node);
 }
 
 /** The unresponsive node with the most unanswered hellos. */

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { limitOf } from '../limits.ts';
 import type {
   Contact,
   DiscoveryContext,
@@ -14,9 +15,6 @@ import type {
 import { dropSilent, withHint, withDiscoveredNode, withMember } from './discovery-state.ts';
 import type { DiscoveryState, DiscoveredNode } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
-
-/** The maximum number of contacts listed in a hello response. */
-const HINTS_MAX = 32;
 
 /**
  * Starts discovery (S0.2). An uninitialized node searches until it belongs to a cluster; a member until it knows a
@@ -103,7 +101,8 @@ function onHello(
   const { deployment } = context.settings;
   const { address, incarnation, cluster } = context.self;
   // A node of another deployment learns this node's identity, so that its operator sees the mistake, but no contacts.
-  const contacts = refused === null ? hintsFor(state, from, deployment) : [];
+  const contacts =
+    refused === null ? hintsFor(state, from, deployment).slice(0, limitOf('hints', context)) : [];
   out.send(from, { kind: 'hello-answer', deployment, address, incarnation, cluster, contacts });
   return onIntroduction(state, from, message, refused, context, out);
 }
@@ -149,7 +148,8 @@ function onIntroduction(
   if (cluster !== 0 && before?.contact?.cluster !== cluster) noteRival(state, contact, context, out);
   const updated = withDiscoveredNode(state, { node: from, contact, missed: 0, refused: null }, context);
   const isNewNode = before?.contact?.incarnation !== incarnation && isSearching(state, context);
-  const next = isNewNode ? resetBackoff(updated, context, out) : updated;
+  // A node for which the table has no room is new at each hello, and would keep putting off the next round.
+  const next = isNewNode && updated !== state ? resetBackoff(updated, context, out) : updated;
   out.contacted(contact);
   if (cluster !== 0 && context.self.cluster === 0) out.joinThrough(contact);
   return next;
@@ -183,7 +183,7 @@ function onHints(
   let first = '';
   for (let i = 0; i < hints.length; i += 1) {
     // The start rotates, so that each hint gets its turn when there are more than the table holds.
-    const hint = hints[(state.rounds * HINTS_MAX + i) % hints.length];
+    const hint = hints[(state.rounds * limitOf('hints', context) + i) % hints.length];
     if (hint === undefined) continue;
     const error = hintError(hint, context);
     if (error === null) {
@@ -257,7 +257,7 @@ function hintsFor(state: DiscoveryState, requester: NodeId, deployment: string):
   const hints: Hint[] = [];
   for (const { node, contact } of state.known) {
     if (contact === null || node === requester) continue;
-    if (hints.length < HINTS_MAX) hints.push({ node, address: contact.address, deployment });
+    hints.push({ node, address: contact.address, deployment });
   }
   return hints;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { LIMITS } from '../limits.ts';
 import {
   isAddressedTo,
   takeDueRequests,
-  MAX_PENDING,
   NO_FORWARDED_REQUESTS,
   onRedirect,
   findRefusedRequest,
@@ -103,10 +103,12 @@ describe('a node that forwards requests to the leader', () => {
 
   it('limits the number of pending requests, and gives each a unique id', () => {
     let forwarding: ForwardingState<string> | null = NO_FORWARDED_REQUESTS;
-    for (let at = 0; at < MAX_PENDING; at += 1) {
+    for (let at = 0; at < LIMITS.forwardedRequests; at += 1) {
       if (forwarding !== null) forwarding = withRequest(forwarding, at, at, 'q', settings, context({}));
     }
-    expect(new Set(forwarding?.pending.map(({ forwardId }) => forwardId)).size).toBe(MAX_PENDING);
+    expect(new Set(forwarding?.pending.map(({ forwardId }) => forwardId)).size).toBe(
+      LIMITS.forwardedRequests,
+    );
     expect(forwarding === null ? 0 : withRequest(forwarding, 99, 99, 'q', settings, context({}))).toBeNull();
   });
 });

@@ -1,4 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { limitOf } from '../limits.ts';
+import type { LoweredLimits } from '../limits.ts';
 
 /** Timeout and retry interval for forwarding a request to the leader, in microseconds of local time. */
 export interface ForwardingSettings {
@@ -9,7 +11,7 @@ export interface ForwardingSettings {
 }
 
 /** The node state that request forwarding reads. */
-export interface ForwardingContext {
+export interface ForwardingContext extends LoweredLimits {
   readonly now: Micros;
   /**
    * A number that identifies this start of the process. It keeps the ids of forwarded requests unique across
@@ -98,9 +100,6 @@ interface OutgoingRequest<Payload> {
   readonly payload: Payload;
 }
 
-/** The maximum number of forwarded requests that may be pending on one node. */
-export const MAX_PENDING = 16;
-
 /** The forwarding state of a node with no pending requests. */
 export const NO_FORWARDED_REQUESTS = { count: 0, pending: [] } as const;
 
@@ -120,7 +119,7 @@ export function withRequest<Payload>(
   settings: ForwardingSettings,
   context: ForwardingContext,
 ): ForwardingState<Payload> | null {
-  if (forwarding.pending.length >= MAX_PENDING) return null;
+  if (forwarding.pending.length >= limitOf('forwardedRequests', context)) return null;
   const pending: PendingForward<Payload> = {
     request,
     tag,
@@ -406,19 +405,18 @@ export interface ResponseCache<Response> {
   readonly entries: readonly CachedResponse<Response>[];
 }
 
-const MAX_CACHED_RESPONSES = 64;
-
 /** The empty response cache. */
 export const EMPTY_RESPONSE_CACHE = { term: -1, entries: [] } as const;
 
-/** Adds a response sent in `term` to the cache. */
+/** Adds a response of the current term to the cache. */
 export function withCachedResponse<Response>(
   cache: ResponseCache<Response>,
-  term: number,
+  context: ForwardingContext,
   entry: CachedResponse<Response>,
 ): ResponseCache<Response> {
+  const { term } = context;
   const before = cache.term === term ? cache.entries : [];
-  return { term, entries: [...before.slice(before.length < MAX_CACHED_RESPONSES ? 0 : 1), entry] };
+  return { term, entries: [...before, entry].slice(-limitOf('cachedResponses', context)) };
 }
 
 /** Returns the response that was cached for this request in `term`, if there is one. */

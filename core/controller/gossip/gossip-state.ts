@@ -1,5 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Contact, DiscoverySettings } from '../discovery/discovery-port.ts';
+import type { LoweredLimits } from '../limits.ts';
 
 /** A node's state in SWIM. */
 export type SwimState = 'alive' | 'suspect' | 'dead';
@@ -160,7 +161,7 @@ export interface GossipState {
 }
 
 /** The controller state that gossip reads. */
-export interface GossipContext {
+export interface GossipContext extends LoweredLimits {
   /** This node's identity. */
   readonly self: Contact;
   readonly discovery: DiscoverySettings;

@@ -18,9 +18,9 @@ import type {
   SwimState,
 } from './gossip-state.ts';
 import type { NodeId } from '../../process/process.ts';
+import { limitOf } from '../limits.ts';
+import type { LoweredLimits } from '../limits.ts';
 
-/** The maximum number of entries in the gossip table. */
-const ENTRIES_MAX = 256;
 /**
  * The highest node id accepted in a gossip update. Node ids index arrays elsewhere, so a wrong id must not
  * make them huge.
@@ -121,7 +121,7 @@ function addEntry(
   out: GossipOutbox,
 ): GossipState {
   let kept = state.entries;
-  if (kept.length >= ENTRIES_MAX) {
+  if (kept.length >= limitOf('gossipEntries', context)) {
     const seeds = context.discovery.seeds;
     const dead = kept.find((each) => each.update.standing === 'dead' && !seeds.includes(each.update.node));
     if (dead === undefined) return state;
@@ -160,8 +160,6 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value < Number.MAX_SAFE_INTEGER;
 }
 
-/** The maximum number of recent gossip updates that one message carries. */
-const RECENT_UPDATES_MAX = 6;
 /**
  * The maximum number of old gossip updates that one message carries. They are sent in round-robin order, so
  * that a node that missed an update eventually learns of all nodes.
@@ -180,11 +178,12 @@ const RETRANSMIT_MULTIPLIER = 4;
 export function selectUpdates(
   state: GossipState,
   to: NodeId,
+  limits: LoweredLimits,
 ): { readonly state: GossipState; readonly updates: readonly GossipUpdate[] } {
   const updates: GossipUpdate[] = [state.own];
   const held = entryOf(state, to);
   if (held !== undefined) updates.push(held.update);
-  const recent = recentEntries(state, held);
+  const recent = recentEntries(state, held, limitOf('recentUpdates', limits));
   for (const { update } of recent) updates.push(update);
   let lastRotated = state.lastRotated;
   for (let i = 0; i < OLD_UPDATES_MAX; i += 1) {
@@ -200,13 +199,17 @@ export function selectUpdates(
 }
 
 /** Returns the entries with recent updates that have been sent least often. */
-function recentEntries(state: GossipState, held: GossipEntry | undefined): readonly GossipEntry[] {
+function recentEntries(
+  state: GossipState,
+  held: GossipEntry | undefined,
+  max: number,
+): readonly GossipEntry[] {
   const limit = RETRANSMIT_MULTIPLIER * clusterSizeDigits(state);
   const recent: GossipEntry[] = [];
   for (const entry of state.entries) if (entry.transmissions < limit && entry !== held) recent.push(entry);
-  return recent.length <= RECENT_UPDATES_MAX
+  return recent.length <= max
     ? recent
-    : recent.sort((a, b) => a.transmissions - b.transmissions).slice(0, RECENT_UPDATES_MAX);
+    : recent.sort((a, b) => a.transmissions - b.transmissions).slice(0, max);
 }
 
 /**

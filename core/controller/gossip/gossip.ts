@@ -202,7 +202,7 @@ function requestIndirectProbes(
   let next = state;
   for (const { update } of ring.slice(0, context.settings.indirectProbes)) {
     const { deployment } = context.discovery;
-    const selected = selectUpdates(next, update.node);
+    const selected = selectUpdates(next, update.node, context);
     next = selected.state;
     out.send(update.node, {
       kind: 'gossip-ping-request',
@@ -229,7 +229,7 @@ function send(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const { state: next, updates } = selectUpdates(state, to);
+  const { state: next, updates } = selectUpdates(state, to, context);
   const { deployment } = context.discovery;
   out.send(to, { kind, deployment, sequence, relay, rumours: updates });
   return next;

@@ -354,7 +354,7 @@ export function respondToRequesters(
 ): LeaderJoinState {
   let responses = leading.responses;
   for (const requester of requesters) {
-    responses = withCachedResponse(responses, context.term, {
+    responses = withCachedResponse(responses, context, {
       from: requester.from,
       forwardId: requester.forwardId,
       response: outcome,

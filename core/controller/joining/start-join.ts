@@ -1,5 +1,6 @@
 import { cachedResponse } from '../forwarding/forwarding.ts';
 import type { Requester } from '../forwarding/forwarding.ts';
+import { limitOf } from '../limits.ts';
 import { respondToRequesters, endJob, endNote, FIRST_STEP, onCheckResponse, runStep } from './join-steps.ts';
 import type { SendOutcome } from './join-steps.ts';
 import { isBound, memberOf, refusal } from './join-context.ts';
@@ -7,8 +8,6 @@ import type { JoinContext, JoinOutbox, JoinParams } from './join-context.ts';
 import { withJob } from './leader-join-state.ts';
 import type { JoinJob, LeaderJoinState } from './leader-join-state.ts';
 import { joinNumber } from './target.ts';
-
-const MAX_REQUESTERS = 16;
 
 /**
  * Handles a join request at the leader. In two cases it sends no response, and the requester retries. First, until an
@@ -34,7 +33,7 @@ export function onJoinRequestAtLeader(
   if (job !== null && isSame(job.params, params)) {
     if (job.requesters.some((each) => each.from === requester.from && each.forwardId === requester.forwardId))
       return leading;
-    return job.requesters.length >= MAX_REQUESTERS || isTooLateToShare(job, context)
+    return job.requesters.length >= limitOf('joinRequesters', context) || isTooLateToShare(job, context)
       ? leading
       : withJob(leading, { ...job, requesters: [...job.requesters, requester] });
   }

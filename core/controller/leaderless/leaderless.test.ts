@@ -49,7 +49,7 @@ class Watch {
   }
 
   sighted(): this {
-    this.state = onLeaderSeen(this.state, settings, this.now, this.out);
+    this.state = onLeaderSeen(this.state, 1, settings, this.now, this.out);
     return this;
   }
 }

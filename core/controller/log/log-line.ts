@@ -28,6 +28,12 @@ export function leaderlessLine(level: 'warning' | 'critical', timeSinceLeader: M
   };
 }
 
+/** The line after a leaderless warning that names the leaders which did not stay. The warning's own text is fixed. */
+export function briefLeadersLine(names: readonly string[]): LogLine {
+  const message = 'these leaders were known since then, but none stayed for leaderlessEndsAfter';
+  return { level: 'INFO', component: 'raft', fields: { leaders: names.join(' ') }, message };
+}
+
 /** Formats the line as OpenZiti does. `at` is local time, printed in seconds. */
 export function printLogLine(line: LogLine, at: Micros): string {
   const milliseconds = Math.floor(at / 1000);

@@ -62,14 +62,22 @@ function ownContact(state: MembershipState, controller: ControllerContext): Cont
 
 /** Returns the part of the controller's state that discovery reads. */
 export function discoveryContext(state: MembershipState, controller: ControllerContext): DiscoveryContext {
-  return { self: ownContact(state, controller), settings: controller.settings.discovery };
+  const { discovery, maxItems } = controller.settings;
+  return { self: ownContact(state, controller), settings: discovery, maxItems };
 }
 
 /** Returns the part of the controller's state that gossip reads. */
 export function gossipContext(state: MembershipState, controller: ControllerContext): GossipContext {
-  const { discovery, gossip } = controller.settings;
+  const { discovery, gossip, maxItems } = controller.settings;
   const { members } = controller.raft.configuration;
-  return { self: ownContact(state, controller), discovery, settings: gossip, members, now: controller.now };
+  return {
+    self: ownContact(state, controller),
+    discovery,
+    settings: gossip,
+    members,
+    maxItems,
+    now: controller.now,
+  };
 }
 
 /**
@@ -205,6 +213,10 @@ abstract class RequestContext {
 
   get now(): Micros {
     return this.controller.now;
+  }
+
+  get maxItems(): number | undefined {
+    return this.controller.settings.maxItems;
   }
 
   get startIncarnation(): number {

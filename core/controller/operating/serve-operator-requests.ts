@@ -2,6 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, Refusal } from '../../raft/index.ts';
 import { cachedResponse, EMPTY_RESPONSE_CACHE, withCachedResponse } from '../forwarding/forwarding.ts';
 import type { ResponseCache, Requester } from '../forwarding/forwarding.ts';
+import { limitOf } from '../limits.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,
@@ -56,8 +57,6 @@ export type RaftChangeResponse =
   | { readonly kind: 'transferred' }
   | { readonly kind: 'refused'; readonly reason: Refusal };
 
-const MAX_ACTIVE_OPERATIONS = 16;
-
 /** Handles a request at the leader. If no response is sent, the requester retries. */
 export function onOperatorRequest(
   serving: LeaderOperations,
@@ -82,7 +81,7 @@ export function onOperatorRequest(
   ) {
     return serving;
   }
-  if (serving.operations.length >= MAX_ACTIVE_OPERATIONS) return serving;
+  if (serving.operations.length >= limitOf('activeOperations', context)) return serving;
   const active: ActiveOperation = {
     token: serving.count,
     requester,
@@ -172,7 +171,7 @@ function finishOperation(
   const cached = { from: active.requester.from, forwardId: active.requester.forwardId, response: outcome };
   // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
   const responses =
-    term === context.term ? withCachedResponse(serving.responses, term, cached) : serving.responses;
+    term === context.term ? withCachedResponse(serving.responses, context, cached) : serving.responses;
   return { term, count, operations, responses };
 }
 

@@ -212,7 +212,7 @@ describe('heartbeats', () => {
     ]);
   });
 
-  it('include the last state of a removed member, because the others may not know of the removal yet', () => {
+  it('say nothing about a removed member, which the leader no longer monitors', () => {
     const { out, effects } = recordingOutbox();
     const now = 10 * SECOND;
     const leaderReport = onBeat(startStatus(at(0, follower()), out), at(now, leader(now)), out);
@@ -221,21 +221,12 @@ describe('heartbeats', () => {
     effects.sent.length = 0;
     onBeat(withMembers(leaderReport, after), after, out);
     const views = effects.sent.map(({ message }) => message.kind === 'heartbeat' && message.view?.online);
-    expect(views).toEqual([[true, false, false]]);
+    expect(views).toEqual([[true, false]]);
   });
 });
 
 describe('the status that a controller lists for a member', () => {
   const view: LeaderView = { term: 4, online: [true, true, false] };
-
-  it("is the leader's view while the leader is reachable, whatever this controller observes itself", () => {
-    const { out } = recordingOutbox();
-    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
-    const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
-    const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
-    expect(isOnline(status, 0, 2)).toBe(false);
-    expect(isOnlineLocally(status, 0, 2)).toBe(true);
-  });
 
   it('is the local observation once the leader has rejoined with another disk', () => {
     const { out } = recordingOutbox();
@@ -246,10 +237,10 @@ describe('the status that a controller lists for a member', () => {
       const members = MEMBERS.map((member) => (member.id === 1 ? { ...member, incarnation } : member));
       const raft = { ...follower(), configuration: { ...follower().configuration, members } };
       const next = withMembers(status, at(500 * MS, raft));
-      return [1, 2].map((node) => isOnline(next, 0, node));
+      return next.leaderReport?.from;
     };
-    expect(listedWith(2)).toEqual([true, false]);
-    expect(listedWith(9)).toEqual([false, true]);
+    expect(listedWith(2)).toBe(1);
+    expect(listedWith(9)).toBeUndefined();
   });
 
   it('is the local observation once the leader is unreachable', () => {
@@ -260,18 +251,6 @@ describe('the status that a controller lists for a member', () => {
     const later = onExpiry(status, at(3 * SECOND, follower()), out);
     expect(later.leaderReport).toBeNull();
     expect(isOnline(later, 0, 1)).toBe(false);
-  });
-
-  it('is the local observation while the leader does not hear this controller, although its heartbeats still arrive', () => {
-    const { out } = recordingOutbox();
-    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
-    for (const heard of [false, undefined]) {
-      const deaf: LeaderView = { term: 4, online: [heard, true, false] };
-      const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view: deaf });
-      const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
-      expect(status.leaderReport).toEqual({ from: 1, view: deaf });
-      expect([0, 1, 2].map((node) => isOnline(status, 0, node))).toEqual([true, true, true]);
-    }
   });
 
   it('is not the earlier view of a leader that has lost its lease', () => {
@@ -302,10 +281,13 @@ describe('the status that a controller lists for a member', () => {
       out,
     );
     const older = onHeartbeat(first, 1, heartbeat(1, { sentAt: 5, echo: 150 * MS, view }), context, out);
-    expect(older.leaderReport).toEqual({ from: 2, view: newer });
+    expect(older.leaderReport).toMatchObject({ from: 2, view: newer });
     const stale = { ...newer, online: [true, true, true] };
     const overtaken = heartbeat(2, { sentAt: 4, echo: 150 * MS, view: stale });
-    expect(onHeartbeat(older, 2, overtaken, context, out).leaderReport).toEqual({ from: 2, view: newer });
+    expect(onHeartbeat(older, 2, overtaken, context, out).leaderReport).toMatchObject({
+      from: 2,
+      view: newer,
+    });
     expect(onSyncResponse(older, 2, { kind: 'sync-response', sentAt: 4, view: stale })).toBe(older);
   });
 
@@ -322,7 +304,7 @@ describe('the status that a controller lists for a member', () => {
       context,
       out,
     );
-    expect(overtaken.leaderReport).toEqual({ from: 1, view: newer });
+    expect(overtaken.leaderReport).toMatchObject({ from: 1, view: newer });
     expect(overtaken.peers[1]).toMatchObject({ heardSentAt: 6, provenAt: 150 * MS });
   });
 });

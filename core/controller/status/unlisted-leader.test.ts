@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { onHeartbeat, onSyncResponse } from './evidence.ts';
+import { onExpiry, onHeartbeat, onSyncResponse } from './evidence.ts';
 import type { StatusState } from './status-state.ts';
-import { isOnline, onBeat, startStatus, withMembers } from './status.ts';
+import { isOnline, startStatus, withMembers } from './status.ts';
 import { heartbeat, MS, SECOND } from './testing/heartbeats.ts';
 import { at, follower, recordingOutbox } from './testing/recording-outbox.ts';
 
@@ -38,9 +38,10 @@ describe.each([
   const { out } = recordingOutbox();
   const raft = follower([], leader);
   const view = { term: raft.durable.term, online: [true, true, true, true] };
+  const validFor = view.online.map(() => 2500 * MS);
   const start = startStatus(at(0, raft), out);
   const received = (status: StatusState, changes: object = {}, now = 2 * SECOND) => {
-    const message = heartbeat(leader, { incarnation, sentAt: 7, echo: SECOND, view, ...changes });
+    const message = heartbeat(leader, { incarnation, sentAt: 7, echo: SECOND, view, validFor, ...changes });
     return onHeartbeat(status, leader, message, at(now, raft), out);
   };
   // The follower has no heartbeat from node 2, so only the view can list it as online.
@@ -63,8 +64,10 @@ describe.each([
     expect(isUsed(received(received(start), earlier))).toBe(true);
   });
 
-  it('is dropped at the first heartbeat interval after the timeout', () => {
-    const used = [3250 * MS - 1, 3250 * MS].map((now) => isUsed(onBeat(received(start), at(now, raft), out)));
+  it('ends with the timeout of its echo', () => {
+    const used = [3250 * MS - 1, 3250 * MS].map((now) =>
+      isUsed(onExpiry(received(start), at(now, raft), out)),
+    );
     expect(used).toEqual([true, false]);
   });
 
@@ -89,6 +92,6 @@ describe.each([
     const renewed = received(listed, { sentAt: 8, echo: 2 * SECOND }, 3 * SECOND);
 
     expect(isUsed(listed)).toBe(true);
-    expect(isUsed(onBeat(renewed, at(3500 * MS, caughtUp), out))).toBe(true);
+    expect(isUsed(onExpiry(renewed, at(3500 * MS, caughtUp), out))).toBe(true);
   });
 });

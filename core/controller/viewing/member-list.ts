@@ -1,6 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { listedMembers } from '../known-configuration.ts';
 import type { ControllerState } from '../state.ts';
+import { isOnlineLocally } from '../status/status.ts';
 import { addressOfNode, connectedNodes, isPreferred } from './cluster-view.ts';
 import type { ListedMember } from './member-list-types.ts';
 
@@ -10,18 +11,18 @@ const NOT_CONNECTED = '<not connected>';
 /**
  * Lists the members of the latest configuration known to be committed, and the connected non-members, sorted
  * by id. No removed node stays listed as a voter (OpenZiti #2906). A node that knows of its own removal
- * returns an empty list.
+ * returns an empty list. A member is connected only if heartbeats prove it, because gossip can take longer than 3 s to
+ * report a crash.
  */
 export function listMembers(state: ControllerState): readonly ListedMember[] {
-  const { raft, fixed } = state;
+  const { raft, fixed, status } = state;
   const { self } = raft.fixed;
   if (raft.durable.removed) return [];
   const members = listedMembers(state);
-  const connected = connectedNodes(state);
   const listed: ListedMember[] = [];
   const list = (id: NodeId, isMember: boolean, isVoter: boolean): void => {
     const isSelf = id === self;
-    const isConnected = isSelf || connected.includes(id);
+    const isConnected = !isMember || isOnlineLocally(status, self, id);
     listed.push({
       id,
       addr: addressOfNode(state, id),
@@ -35,7 +36,8 @@ export function listMembers(state: ControllerState): readonly ListedMember[] {
     });
   };
   for (const { id, suffrage } of members) list(id, true, suffrage === 'voter');
-  for (const id of connected) if (!members.some((member) => member.id === id)) list(id, false, false);
+  for (const id of connectedNodes(state))
+    if (!members.some((member) => member.id === id)) list(id, false, false);
   return listed.sort((a, b) => a.id - b.id);
 }
 

@@ -1,4 +1,4 @@
-import { goDuration, leaderlessLine } from '../../../core/controller/index.ts';
+import { goDuration, briefLeadersLine, leaderlessLine } from '../../../core/controller/index.ts';
 import type { ControllerNote, LogLine } from '../../../core/controller/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 
@@ -27,6 +27,8 @@ export function lineOf(note: ControllerNote, nameOf: NameOf): LogLine | null {
       return warning('raft', { index: note.index }, 'this controller was removed from its cluster');
     case 'leaderless':
       return leaderlessLine(note.level, note.timeSinceLeader);
+    case 'brief-leaders':
+      return briefLeadersLine(note.leaders.map(nameOf));
     case 'leaderless-ended':
       return info('raft', { duration: goDuration(note.episode.length) }, 'leaderless episode ended');
     case 'audit':

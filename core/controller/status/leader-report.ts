@@ -1,0 +1,93 @@
+import type { Micros, NodeId } from '../../process/process.ts';
+import type { HeartbeatSettings } from '../settings.ts';
+import { PROMPT_DELAY } from './average-delay.ts';
+import type { LeaderReport, LeaderView, StatusHeartbeat } from './status-state.ts';
+
+/*
+ * A leader's view overrules a controller's own heartbeats, so that all lists agree in a partial partition. But each
+ * status in it counts only as long as its evidence does, so that no loss or change of a leader delays a list.
+ */
+
+/** The value of {@link LeaderReport.endsAt} for a status that does not count. */
+const ENDED: Micros = -1;
+
+/** The time by which one heartbeat may overtake another. A longer gap between two shows that one is lost. */
+const MAX_JITTER: Micros = 200_000;
+
+/** A heartbeat of a leader with a lease. */
+type LeaderHeartbeat = StatusHeartbeat & { readonly view: LeaderView };
+
+/** Returns whether a heartbeat has a leader's view. */
+export function hasView(message: StatusHeartbeat): message is LeaderHeartbeat {
+  return message.view !== null;
+}
+
+/** Returns the leader's status of a node, or undefined if it has given none that still counts. */
+export function reportedStatus({ view, endsAt }: LeaderReport, node: NodeId): boolean | undefined {
+  return (endsAt[node] ?? ENDED) === ENDED ? undefined : view.online[node];
+}
+
+/**
+ * Returns the report after a heartbeat with a view. The sender counts as reachable until the local time `reachableUntil`.
+ *
+ * "Online" ends with the leader's own proof of life. The evidence for "offline" is a whole round in which this controller
+ * has had every heartbeat of the leader: a leader that has just come back, or whose link flaps, cannot hear the others.
+ */
+export function reportOfHeartbeat(
+  previous: LeaderReport | null,
+  from: NodeId,
+  message: LeaderHeartbeat,
+  reachableUntil: Micros,
+  settings: HeartbeatSettings,
+  now: Micros,
+): LeaderReport {
+  const { view, validFor, sentAt, echo } = message;
+  const earlier = previous?.from === from ? previous : null;
+  const round = 2 * (settings.interval + PROMPT_DELAY);
+  const isPrompt = now - echo < round;
+  const { since: first = sentAt, last = sentAt } = earlier?.contact ?? {};
+  const since = sentAt - last < settings.interval + MAX_JITTER ? first : sentAt;
+  const contact = isPrompt ? { since, last: sentAt } : null;
+  // The heartbeat was sent after those that it echoes, however long a link has held it up since.
+  const sentAfter = Math.max(echo, message.latest + Math.max(message.held, 0));
+  const offlineUntil = (id: NodeId): Micros => {
+    if (isPrompt && sentAt - since >= round) return sentAfter + settings.baseTimeout;
+    return earlier?.view.online[id] === false ? (earlier.endsAt[id] ?? ENDED) : ENDED;
+  };
+  const endsAt = view.online.map((online, id) => {
+    if (online === undefined) return ENDED;
+    const end = Math.min(online ? sentAfter + (validFor?.[id] ?? 0) : offlineUntil(id), reachableUntil);
+    return end > now ? end : ENDED;
+  });
+  return { from, view, endsAt, contact };
+}
+
+/**
+ * Returns the report after a sync response. That has no evidence, so it only withdraws the statuses that it contradicts,
+ * until the next heartbeat.
+ */
+export function reportOfSyncResponse(
+  previous: LeaderReport | null,
+  from: NodeId,
+  view: LeaderView,
+): LeaderReport {
+  if (previous?.from !== from) return { from, view, endsAt: [], contact: null };
+  if (previous.view === view) return previous;
+  const endsAt = previous.endsAt.map((end, id) =>
+    view.online[id] === previous.view.online[id] ? end : ENDED,
+  );
+  return { ...previous, view, endsAt };
+}
+
+/** Returns the local time at which the next status of a report ends, or Infinity. */
+export function nextEndOf(report: LeaderReport | null): Micros {
+  let next = Infinity;
+  if (report !== null) for (const end of report.endsAt) if (end !== ENDED && end < next) next = end;
+  return next;
+}
+
+/** Returns the report without the statuses that have ended. */
+export function withoutEndedStatuses(report: LeaderReport | null, now: Micros): LeaderReport | null {
+  if (report === null || nextEndOf(report) > now) return report;
+  return { ...report, endsAt: report.endsAt.map((end) => (end > now ? end : ENDED)) };
+}
