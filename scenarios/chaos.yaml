@@ -21,7 +21,7 @@ duration: 70s..110s
 acceptance: drawn
 chaos:
   # These exercise the four documented properties in every run, before any other fault.
-  episodes: [joinBlank, joinInitialized, partitionCluster, isolateLeader]
+  episodes: [joinBlank, joinInitialized, separateRoles, partitionCluster, isolateLeader]
   # The trials and the random faults each get their own time, however long the episodes take.
   trialsFor: 18s..32s
   randomFor: 22s..42s
@@ -42,6 +42,7 @@ chaos:
     backPressure: 20%
     fewSessions: 10%
     perNode: 15%
+    smallLimits: 15%
     discovery: 35%
     balancer: 22%
     checkTimeout: 85%
@@ -62,6 +63,8 @@ chaos:
     unfitNodes: 20%
     faultsByRole: 30%
     pacedClients: 100%
+    lateCopies: 75%
+    everyJoiner: 60%
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
@@ -101,13 +104,13 @@ exercise: [
   suspicion-refuted, world-fidelity,
   writes-are-prompt, reads-are-prompt, catch-up-is-prompt, transfers-are-prompt, elections-are-prompt,
   controllers-are-prompt, no-needless-messages, no-needless-saves, no-needless-timers, work-gets-done,
-  events-are-true, log-lines-are-true, responses-are-true,
+  events-are-true, log-lines-are-true, responses-are-true, no-request-is-dropped,
   not reads-by-lease, not truncation-discipline, not snapshot-sessions, not exactly-once,
   not departed-are-left, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
   not removed-members-are-silent, not transfers-when-caught-up, not obeys-timeout-now,
   not lost-messages-are-sent-again, not changes-leave-a-quorum, not ready-reads-are-served,
   not verdicts-are-informed, not founders-are-blank, not proposer-reports-to-itself,
   not changes-are-not-forgotten, not evictions-count-voters, not views-leave-at-once,
-  not preferred-voters-are-watched, not catches-up, not newest-word, not heard-leader-counts,
+  not preferred-voters-are-watched, not catches-up, not newest-word,
   not flapping-does-not-silence, not hands-over-to-preferred
   ]

@@ -49,6 +49,7 @@ describe("a controller's file", () => {
       warnWhenLeaderlessFor: [60_000_000, 60_000_000],
     });
     expect(controller).toEqual({
+      maxItems: [256, 256],
       heartbeat: {
         base_timeout: [2_000_000, 2_000_000],
         dynamic_adjustment: true,

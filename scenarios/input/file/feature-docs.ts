@@ -54,4 +54,9 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'With `acceptance: drawn`: the acceptance phase ends with the step `conflictingLogs`. Without a balancer, that step replaces `crashLeader`.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
+  smallLimits: "A controller's queues, caches and tables hold only one to four items.",
+  lateCopies:
+    'The first message of each kind arrives again after its receiver has compacted its log, changed its term or restarted.',
+  everyJoiner:
+    'The operator asks blank, voting, learning, removed, wiped and reserved nodes to join, with and without a leader.',
 };

@@ -66,6 +66,7 @@ export const EPISODES = [
   'failTransfer',
   'missReplacement',
   'partitionCluster',
+  'separateRoles',
 ] as const;
 
 /** One of {@link EPISODES}. */
@@ -88,6 +89,7 @@ export const SETTING_FEATURE_NAMES = [
   'backPressure',
   'fewSessions',
   'perNode',
+  'smallLimits',
 ] as const;
 
 /** One of {@link SETTING_FEATURE_NAMES}. */
@@ -119,6 +121,8 @@ export const FEATURE_NAMES = [
   'faultsByRole',
   'pacedClients',
   'absentVoter',
+  'lateCopies',
+  'everyJoiner',
 ] as const;
 
 /** One of {@link FEATURE_NAMES}. */

@@ -1,4 +1,4 @@
-import { DEFAULT_JOIN_TIMES } from '../../../core/controller/index.ts';
+import { DEFAULT_JOIN_TIMES, LIMITS } from '../../../core/controller/index.ts';
 import { RAFT_DEFAULTS } from '../../../core/raft/index.ts';
 import { HOUR, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -229,6 +229,14 @@ const TABLE = [
     except: { real: false },
     outlastsConfig: true,
     openziti: 'forwards writes',
+  },
+  {
+    section: 'controller',
+    key: 'maxItems',
+    field: 'controller.maxItems',
+    type: count(1, 1_000),
+    doc: "Lowers the limit of each of a controller's queues, caches and tables, so that a short test can fill them.",
+    default: LIMITS.gossipEntries,
   },
   {
     section: 'controller.join',

@@ -47,6 +47,24 @@ export const CLUSTER_STATES: ReadonlyMap<string, State> = new Map<string, State>
   ],
   ['transfer-begun', step('@actor has begun a transfer to @peer', transferTarget)],
   ['snapshot-installed', step('@actor has installed a snapshot', installsSnapshot)],
+  [
+    'log-compacted',
+    step('@actor has compacted its log as a follower', (before, after) =>
+      compactsAsFollower(before, after) ? -1 : null,
+    ),
+  ],
+  [
+    'log-emptied',
+    step('@actor has compacted its whole log as a follower', (before, after) =>
+      compactsAsFollower(before, after) && after.durable.log.length === 0 ? -1 : null,
+    ),
+  ],
+  [
+    'term-changed',
+    step('@actor has changed its term', (before, after) =>
+      after.durable.term > before.durable.term ? -1 : null,
+    ),
+  ],
   ...changeStates('addition', (before, after) =>
     after.members.find(({ id }) => memberWithId(before, id) === undefined),
   ),
@@ -108,6 +126,10 @@ function expendableDisk(view: WorldView<ClusterTypes>): Participants | null {
 function transferTarget({ role: before }: Member, { role: after }: Member): NodeIndex | null {
   if (after.kind !== 'leader' || after.transfer === null) return null;
   return before.kind === 'leader' && before.transfer !== null ? null : after.transfer.target;
+}
+
+function compactsAsFollower(before: Member, after: Member): boolean {
+  return after.durable.log.baseIndex > before.durable.log.baseIndex && !isLeader(after);
 }
 
 /** Only a snapshot from the leader can reach beyond the end of a follower's log. */

@@ -8,6 +8,7 @@ import { memberName } from '../../nodes/raft-cluster/system.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
 import { drawMultiple } from './random-values.ts';
+import { separateRoles } from './role-partitions.ts';
 
 /** The settings of a run that its episodes (scripted sequences of faults and requests) depend on. */
 interface EpisodeContext {
@@ -66,6 +67,7 @@ const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Str
   failTransfer,
   missReplacement,
   partitionCluster,
+  separateRoles: (_context, stream) => ({ quiet: separateRoles(stream) }),
 };
 
 /**

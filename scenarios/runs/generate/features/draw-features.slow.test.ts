@@ -38,6 +38,7 @@ const FIXED = {
   'controller.heartbeat.state_sync_interval': 'another spelling of the same',
   'controller.forwarding': "OpenZiti's followers always forward",
   'raft.preferredLeader': 'it is drawn for single nodes',
+  additionalTrustDomains: 'only a real controller has certificates',
   events: 'it is checked, but not simulated',
   v: 'it is the version of the file format',
 };

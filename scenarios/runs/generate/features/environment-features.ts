@@ -12,6 +12,8 @@ import { drawMultiple } from '../random-values.ts';
 import { ABSENT_VOTER } from './absent-voter.ts';
 import type { ActionGenerator, Feature, RunOutline } from './feature.ts';
 import { generateFaultsByRole } from './faults-by-role.ts';
+import { generateJoinsOfEveryKind } from './every-joiner.ts';
+import { EARLY_COPIES, generateLateCopies } from './late-copies.ts';
 import { generateLateMessages } from './late-messages.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
 import { generateLongOutage, generateQuorumLoss } from './outages.ts';
@@ -90,6 +92,8 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   },
   unfitNodes: { label: 'unfit nodes', actions: generateUnfitJoins },
   faultsByRole: { label: 'faults by role', actions: generateFaultsByRole },
+  lateCopies: { label: 'late copies', opening: EARLY_COPIES, actions: generateLateCopies },
+  everyJoiner: { label: 'every joiner', actions: generateJoinsOfEveryKind },
   pacedClients: {
     label: 'paced clients',
     fits: (_nodes, earlier) => !earlier.includes('overloadedClients'),

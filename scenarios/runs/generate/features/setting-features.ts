@@ -123,6 +123,10 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
     // Busy clients would keep evicting each other's sessions, and would hardly be served.
     keys: () => ({ ...raft({ maxSessions: [1, 3] }), workload: { rate: [0.2, 0.8] } }),
   },
+  smallLimits: {
+    label: 'small limits',
+    keys: () => ({ cluster: { config: { controller: { maxItems: [1, 4] } } } }),
+  },
   perNode: {
     label: 'per-node settings',
     keys: ({ voters, spares }, stream) => ({
