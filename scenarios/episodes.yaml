@@ -74,6 +74,6 @@ exercise: [
   not lost-messages-are-sent-again, not ready-reads-are-served, not proposals-are-not-repeated,
   not verdicts-are-informed, not refused-entries-are-known, not voters-are-marked,
   not timers-meet-deadlines, not views-leave-at-once, not catches-up, not lists-are-right,
-  not nobody-offline-when-slow, not nobody-offline-when-calm, not newest-word, not heard-leader-counts,
+  not nobody-offline-when-slow, not nobody-offline-when-calm, not newest-word,
   not flapping-does-not-silence, not transfer-moves-leadership
   ]

@@ -24,7 +24,7 @@ duration: 5m
 properties: all
 # prettier-ignore
 exercise: [
-  converges-in-3s, record-converges, dynamic-threshold, active-sync, newest-word, heard-leader-counts,
+  converges-in-3s, record-converges, dynamic-threshold, active-sync, newest-word,
   status-audit, audit-reasons, one-leader-per-term, one-answer-200, lease-covered, vote-guard,
   state-digest, acknowledged-is-durable, leader-returns, leader-stays, recovers, partition-healed,
   leader-changed, world-fidelity

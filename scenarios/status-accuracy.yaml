@@ -22,7 +22,7 @@ duration: 5m
 properties: all
 # prettier-ignore
 exercise: [
-  lists-are-right, dynamic-threshold, active-sync, newest-word, heard-leader-counts, status-audit,
+  lists-are-right, dynamic-threshold, active-sync, newest-word, status-audit,
   audit-reasons, one-leader-per-term, one-answer-200, lease-covered, state-digest, acknowledged-is-durable,
   leader-returns, world-fidelity
   ]

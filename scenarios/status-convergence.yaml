@@ -25,7 +25,7 @@ chaos:
   atLeader: 40%
 # prettier-ignore
 exercise: [
-  converges-in-3s, record-converges, dynamic-threshold, active-sync, newest-word, heard-leader-counts,
+  converges-in-3s, record-converges, dynamic-threshold, active-sync, newest-word,
   status-audit, audit-reasons, nobody-offline-when-calm, leadership-events, events-are-changes,
   listed-members, one-leader-per-term, one-answer-200, lease-covered, state-digest,
   acknowledged-is-durable, leader-returns

@@ -25,7 +25,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     measureIfExempt: 'statusConvergenceMs',
     compared: ['statusConvergenceMs', 'falselyOffline'],
     figure:
-      '{checkedConvergenceMs.n} up/down change(s) listed in ≤ {checkedConvergenceMs.max} (limit {limit})',
+      '{checkedConvergenceMs.n} up/down change(s), stale for ≤ {checkedConvergenceMs.max} (limit {limit})',
   },
   {
     title: 'leaderless warning',
@@ -33,7 +33,8 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'warns-when-leaderless',
     measure: 'leaderlessWarningDelayMs',
     compared: ['leaderlessMs', 'leaderlessWarnings'],
-    figure: '{leaderlessWarningMs.n} logged, none early or late (threshold {leaderlessThresholdMs.range})',
+    figure:
+      '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.range} of knowing no lasting leader (threshold {leaderlessThresholdMs.range})',
   },
   {
     title: 'join validation',

@@ -2,6 +2,7 @@ import type { ControllerLayerSettings } from '../nodes/raft-cluster/system.ts';
 import { catchingUp } from './guarantees/catching-up/catching-up.ts';
 import { clusterEventsFamily } from './guarantees/cluster-events/cluster-events.ts';
 import { clientOperations } from './guarantees/client-operations/client-operations.ts';
+import { responseTimeouts } from './guarantees/client-operations/response-timeouts.ts';
 import type { ClusterContext, ClusterFamily } from './cluster.ts';
 import { costs } from './measures/costs.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
@@ -103,6 +104,7 @@ export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] 
     perCluster(context, catchingUp),
     perCluster(context, membership),
     perCluster(context, clientOperations),
+    responseTimeouts(context),
     perCluster(context, recovery),
     perCluster(context, serving),
     pace(context),

@@ -18,22 +18,10 @@ async function withNewGuarantee() {
   return bundle.runScenarioText;
 }
 
-it.each([
-  { keys: 'exercise: [log-stays-short]', statuses: ['held'] },
-  { keys: '', statuses: [] },
-])(
-  'a guarantee that follows the recipe has the results $statuses with the keys "$keys"',
-  async ({ keys, statuses }) => {
-    const run = await withNewGuarantee();
+it('a guarantee that follows the recipe is checked in every scenario', async () => {
+  const run = await withNewGuarantee();
 
-    const { properties } = run(
-      'test.yaml',
-      `name: test\nsummary: a test\nduration: 1s\nrecovery: 0s\n${keys}`,
-      1,
-    );
+  const { properties } = run('test.yaml', 'name: test\nsummary: a test\nduration: 1s\nrecovery: 0s', 1);
 
-    expect(properties.filter(({ id }) => id === 'log-stays-short').map(({ status }) => status)).toEqual(
-      statuses,
-    );
-  },
-);
+  expect(properties.find(({ id }) => id === 'log-stays-short')?.status).toBe('held');
+});

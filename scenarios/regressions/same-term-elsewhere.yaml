@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # The leader is wiped, and leads a cluster of its own in the same term before its former followers miss it. They still
 # forward requests to it.
-# npm run sim -- --scenario ./scenarios/regressions/same-term-elsewhere.yaml --seed 5 --mutant ask-of-any-cluster-served
+# npm run sim -- --scenario ./scenarios/regressions/same-term-elsewhere.yaml --seed 2 --mutant ask-of-any-cluster-served
 name: same-term-elsewhere
 summary: a wiped leader bootstraps a cluster, and gets a request that was meant for it in its former one
 system: controllers

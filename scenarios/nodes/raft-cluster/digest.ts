@@ -72,7 +72,8 @@ export function digestOf(payload: Payload): number {
     case 'heartbeat': {
       const digest = mix(mix(mix(mix(22, payload.sentAt), payload.echo), payload.latest), payload.held);
       const withPreference = payload.preferred ? mix(digest, 1) : digest;
-      return payload.view === null ? withPreference : mixView(withPreference, payload.view);
+      if (payload.view === null) return withPreference;
+      return (payload.validFor ?? []).reduce(mix, mixView(withPreference, payload.view));
     }
     case 'append': {
       let digest = mix(mix(mix(2, payload.term), payload.prevIndex), payload.prevTerm);

@@ -95,6 +95,7 @@ describe("the parts of a node's state that monitors can subscribe to", () => {
 
 const LEADER = patched({} as State, {
   'status.peers': [{ online: true }, undefined, { online: true }],
+  'status.leaderReport': null,
   'membership.gossip': {},
   'raft.durable': {},
   'raft.role': { kind: 'leader', progress: [{}, undefined, {}] },

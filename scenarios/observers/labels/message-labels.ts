@@ -1,5 +1,5 @@
 import type { Entry, MembershipChange } from '../../../core/raft/index.ts';
-import { goDuration, leaderlessLine, logLineText } from '../../../core/controller/index.ts';
+import { goDuration, briefLeadersLine, leaderlessLine, logLineText } from '../../../core/controller/index.ts';
 import type { ClusterEvent, ControllerNote, LeaderView, Replicated } from '../../../core/controller/index.ts';
 import { formatDuration } from '../../../sim/index.ts';
 import type { Lie } from '../../nodes/discovery/service-state.ts';
@@ -169,6 +169,8 @@ export class MessageFormatter {
       }
       case 'leaderless':
         return logLineText(leaderlessLine(note.level, note.timeSinceLeader));
+      case 'brief-leaders':
+        return logLineText(briefLeadersLine(note.leaders.map((id) => this.names.of(id))));
       case 'leaderless-ended':
         return `knows a leader again after ${goDuration(note.episode.length)}`;
       case 'cluster-event':

@@ -17,7 +17,7 @@ it('merges equal lists, puts the most common first, and sorts their rows by numb
     .change([3], { 'raft.durable.removed': true })
     .stop(4);
   const states = world.nodes.map(({ state }) => asController(state));
-  const truth = { of: (_: number, node: number) => ({ online: node < 3 ? true : undefined }) };
+  const truth = { expected: (_: number, node: number) => ({ online: node < 3 ? true : undefined }) };
   const snapshot = snapshotOf(states, world, truth as never, [[7]]);
   expect(snapshot).toMatchObject({ observers: 3, checkable: 9 });
   const { lists, wrong, unjudged } = listMoment(snapshot, '', new FakeWorld(10));

@@ -3,7 +3,7 @@ import type { ControllerState, ListedController, ClusterEvent } from '../../../c
 import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../../properties/cluster.ts';
 import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
-import type { TrueStatuses } from '../../properties/documented/true-statuses.ts';
+import type { StatusRows } from '../../properties/documented/status-rows.ts';
 
 /** The states of all running controllers at one time. It is cheap to take, because states are immutable. */
 export interface ListSnapshot {
@@ -29,7 +29,7 @@ export interface ListSnapshot {
 export function snapshotOf(
   states: readonly (ControllerState | undefined)[],
   view: View,
-  truth: TrueStatuses,
+  truth: StatusRows,
   connections: ConnectionTimes,
 ): ListSnapshot {
   const nodes = states.map((_, node) => node);
@@ -39,19 +39,19 @@ export function snapshotOf(
     wrong: wrongEntries(states, truth),
     observers: lists.filter((list) => list.length > 0).length,
     checkable: lists
-      .map((list, a) => list.filter(({ id }) => truth.of(a, id)?.online !== undefined).length)
+      .map((list, a) => list.filter(({ id }) => truth.expected(a, id)?.online !== undefined).length)
       .reduce((sum, each) => sum + each, 0),
     states: [...states],
     connections,
-    truth: nodes.map((a) => nodes.map((b) => truth.of(a, b)?.online)),
+    truth: nodes.map((a) => nodes.map((b) => truth.expected(a, b)?.online)),
   };
 }
 
 /** Counts the rows in these controllers' lists that differ from the true status, where there is one. */
-export function wrongEntries(states: readonly (ControllerState | undefined)[], truth: TrueStatuses): number {
+export function wrongEntries(states: readonly (ControllerState | undefined)[], truth: StatusRows): number {
   return states.flatMap((state, a) =>
     (state === undefined ? [] : listControllers(state)).filter(
-      ({ id, online }) => truth.of(a, id)?.online === !online,
+      ({ id, online }) => truth.expected(a, id)?.online === !online,
     ),
   ).length;
 }

@@ -12,7 +12,7 @@ import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './op
 import { EpisodeRecorder } from './episode-recorder.ts';
 import { LastConnected, listMoment, snapshotOf, wrongEntries } from './list-moment.ts';
 import type { ListSnapshot } from './list-moment.ts';
-import { TrueStatuses } from '../../properties/documented/true-statuses.ts';
+import { StatusRows } from '../../properties/documented/status-rows.ts';
 import { Observer } from '../../properties/observer/observer.ts';
 import { GRACE } from '../../properties/documented/leaderless-episodes.ts';
 import { CONVERGENCE_BOUND } from '../../properties/documented/status-convergence.ts';
@@ -32,7 +32,7 @@ class OperatorWatch implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
   private readonly observer: Observer;
-  private readonly truth: TrueStatuses;
+  private readonly truth: StatusRows;
   /** Whether a true status has changed since the lists were last sampled. */
   private isStale = false;
   private readonly taken: { readonly snapshot: ListSnapshot; readonly title: string }[] = [];
@@ -70,8 +70,8 @@ class OperatorWatch implements ClusterMonitor {
     this.view = view;
     this.observer = Observer.of(context, view, report);
     this.parts = [this.observer];
-    this.truth = TrueStatuses.of(this.observer);
-    this.truth.listen({ onRefreshed: () => void (this.isStale = true) });
+    this.truth = StatusRows.of(this.observer);
+    this.truth.listen({ onDisturbance: () => void (this.isStale = true) });
     this.episodes = new EpisodeRecorder(view);
     this.connections = new LastConnected(view.nodeCount);
     for (let node = 0; node < view.nodeCount; node += 1) this.states.push(undefined);

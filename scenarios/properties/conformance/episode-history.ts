@@ -1,3 +1,4 @@
+import { limitOf } from '../../../core/controller/index.ts';
 import type { LeaderlessEpisode, LeaderlessSettings } from '../../../core/controller/index.ts';
 import { moment } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -25,9 +26,6 @@ export const EPISODE_HISTORY = declared(
     },
   ],
 );
-
-/** The number of ended episodes that a controller keeps in its history. */
-const HISTORY_LENGTH = 16;
 
 /** Compares the ended episodes that a controller logs and keeps with those that its responses have shown. */
 export function checkEpisodeHistory(
@@ -62,8 +60,9 @@ export function checkEpisodeHistory(
   }
 
   function checkHistory(node: number): void {
-    const history = asController(view.state(node))?.leaderless.history ?? [];
-    const due = (logged.get(node) ?? []).slice(-HISTORY_LENGTH);
+    const state = asController(view.state(node));
+    const history = state?.leaderless.history ?? [];
+    const due = (logged.get(node) ?? []).slice(-limitOf('leaderlessEpisodes', state?.fixed.settings ?? {}));
     compare(node, 'has a wrong history of leaderless episodes', due, history);
   }
 

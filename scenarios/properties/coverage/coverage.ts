@@ -135,6 +135,7 @@ class CoverageMonitor implements ClusterMonitor {
       case 'local-status':
       case 'audit':
       case 'leaderless':
+      case 'brief-leaders':
       case 'leaderless-ended':
       case 'cluster-event':
         return;

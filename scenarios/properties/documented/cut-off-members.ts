@@ -1,7 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
 import { GRACE } from './leaderless-episodes.ts';
 import type { Observation, Verdict } from './observation.ts';
-import { rowOf } from './true-statuses.ts';
+import { rowOf } from './list-rows.ts';
 
 /**
  * Specifies rule 4 of warns-when-leaderless: a member cannot avoid the warning by naming a leader from which it is cut

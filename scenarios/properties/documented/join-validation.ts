@@ -2,7 +2,7 @@ import type { JoinRequest } from '../../../core/controller/index.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { ClusterData, LogLine, Observation, Verdict } from './observation.ts';
-import { isListedAs, rowOf } from './true-statuses.ts';
+import { isListedAs, rowOf } from './list-rows.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 
 /** The content of a disk from a true time on. `local` is the same time by the node's clock. */

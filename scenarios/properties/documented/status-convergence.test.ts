@@ -6,11 +6,12 @@ import {
   deliverHeartbeats,
   listingControllers,
   withNetwork,
+  reportOf,
 } from '../guarantees/status-convergence/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import { partial } from '../testing/checker-cases.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
-import { SLOW_LINK } from './status-convergence.ts';
+import { BUSY, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
 
 /** The link between ctrl1 and ctrl3 is slow for a time, with a round trip of 2 s. Then ctrl3 stops. */
 function stopsBehindSlowLink(
@@ -40,11 +41,162 @@ testExcuse(SLOW_LINK, {
   withBug: () => outcomeOf(stopsBehindSlowLink(5_001 * MS)),
 });
 
+const CUT = { cut: true, latency: [50_000, 200_000] } as const;
+
+/** For 1 s, nobody hears ctrl3, and then it hears nobody. A heartbeat and its echo can pass in between. */
+function oneCutReplacesAnother(listedAfter: number) {
+  const fixture = listingControllers().pass(4 * SECOND);
+  for (const node of [0, 1]) fixture.world.setOneWay(2, node, { ...fixture.world.link(2, node), cut: true });
+  fixture.conditions().pass(SECOND);
+  for (const node of [0, 1]) {
+    fixture.world.setOneWay(2, node, { ...fixture.world.link(2, node), cut: false });
+    fixture.world.setOneWay(node, 2, { ...fixture.world.link(node, 2), cut: true });
+  }
+  fixture.conditions().setOnline(1, 2, false).setOnline(2, 0, false).setOnline(2, 1, false);
+  return fixture
+    .pass(listedAfter)
+    .setOnline(0, 2, false)
+    .pass(4 * SECOND);
+}
+
+testExcuse(NEWER_CUT, {
+  alone: () => outcomeOf(oneCutReplacesAnother(1 * SECOND + 1500 * MS)),
+  withBug: () => outcomeOf(oneCutReplacesAnother(3 * SECOND)),
+});
+
+/** ctrl3 comes back, but earlier messages hold up its link to ctrl1 for 2 s. */
+function returnsBehindHeldLink(listedAfter: number) {
+  const fixture = listingControllers()
+    .stop(2)
+    .setOnline(0, 2, false)
+    .setOnline(1, 2, false)
+    .pass(4 * SECOND);
+  fixture.world.holdUp(0, 2, fixture.world.now + 2200 * MS);
+  fixture.startController(2).setOnline(1, 2, true).setOnline(2, 0, true).setOnline(2, 1, true);
+  return fixture
+    .pass(listedAfter)
+    .setOnline(0, 2, true)
+    .pass(4 * SECOND);
+}
+
+testExcuse(HELD_UP, {
+  alone: () => outcomeOf(returnsBehindHeldLink(5 * SECOND - 1)),
+  withBug: () => outcomeOf(returnsBehindHeldLink(5 * SECOND)),
+});
+
+/** ctrl3 stops, and 1 s later ctrl1 begins a save of 5 s. */
+function stopsDuringSave(isListedAfterSave: boolean) {
+  const fixture = listingControllers()
+    .pass(4 * SECOND)
+    .stop(2)
+    .setOnline(1, 2, false)
+    .pass(SECOND);
+  fixture.world.node(0).savingSince = fixture.world.now;
+  fixture.pass(5 * SECOND).world.node(0).savingSince = -1;
+  return fixture.conditions().setOnline(0, 2, !isListedAfterSave).pass(SECOND);
+}
+
+testExcuse(BUSY, {
+  alone: () => outcomeOf(stopsDuringSave(true)),
+  withBug: () => outcomeOf(stopsDuringSave(false)),
+});
+
+/** ctrl1 is suspended for 5 s, and ctrl3 stops meanwhile. */
+function stopsDuringSuspension(listedAfter: number) {
+  const fixture = listingControllers().pass(4 * SECOND);
+  fixture.world.node(0).paused = true;
+  fixture
+    .conditions()
+    .stop(2)
+    .setOnline(1, 2, false)
+    .setOnline(1, 0, false)
+    .pass(5 * SECOND);
+  const localClock = fixture.world.localClock.bind(fixture.world);
+  fixture.world.localClock = (node) => localClock(node) - (node === 0 ? 5 * SECOND : 0);
+  fixture.world.node(0).paused = false;
+  return fixture.conditions().setOnline(1, 0, true).pass(listedAfter).setOnline(0, 2, false).pass(SECOND);
+}
+
+testExcuse(SUSPENDED, {
+  alone: () => outcomeOf(stopsDuringSuspension(3 * SECOND - 1)),
+  withBug: () => outcomeOf(stopsDuringSuspension(3 * SECOND)),
+});
+
+const samplesOf = (fixture: ControllerFixture, measure: string) =>
+  (fixture.end().measured.get(measure) ?? []).filter((ms) => ms > 0);
+
+describe('the time for which a list is stale', () => {
+  it('runs from the fault to the correct list', () => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .stop(2)
+      .pass(SECOND)
+      .setOnline(0, 2, false);
+    fixture
+      .pass(2 * SECOND - 1)
+      .setOnline(1, 2, false)
+      .pass(10 * SECOND);
+    expect(samplesOf(fixture, 'checkedConvergenceMs')).toEqual([1000, 3000]);
+  });
+
+  it('continues through a change of leader', () => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .stop(2)
+      .setOnline(1, 2, false)
+      .pass(SECOND);
+    fixture.makeLeader(1).passAsLeader(1, SECOND).setOnline(0, 2, false).pass(1);
+    expect(samplesOf(fixture, 'checkedConvergenceMs')).toEqual([2000]);
+  });
+
+  it('ends when the row is correct for good', () => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .stop(2)
+      .setOnline(1, 2, false);
+    for (const online of [false, true, false]) fixture.pass(500 * MS).setOnline(0, 2, online);
+    expect(samplesOf(fixture.pass(SECOND), 'checkedConvergenceMs')).toEqual([1500]);
+  });
+
+  it('counts a change that is overtaken before it is listed', () => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .stop(2)
+      .setOnline(1, 2, false)
+      .pass(SECOND);
+    fixture.startController(2).setAllOnline().pass(SECOND);
+    expect(samplesOf(fixture, 'checkedConvergenceMs')).toEqual([1000]);
+  });
+
+  it('is measured apart if the controller loses its leader meanwhile', () => {
+    const lostLeaderMs = (stopped: number) => {
+      const fixture = listingControllers().makeLeader(2).pass(SECOND).stop(stopped).pass(SECOND);
+      return samplesOf(
+        fixture.setOnline(0, stopped, false).setOnline(3 - stopped, stopped, false),
+        'lostLeaderMs',
+      );
+    };
+    expect([2, 1].map(lostLeaderMs)).toEqual([[1000, 1000], []]);
+  });
+
+  it('of an exempt change is measured apart from the others', () => {
+    expect(samplesOf(stopsBehindSlowLink(3_500 * MS), 'checkedConvergenceMs')).toEqual([]);
+    expect(samplesOf(stopsBehindSlowLink(3_500 * MS), 'statusConvergenceMs')).toEqual([3500]);
+  });
+
+  it('counts from the first of two cuts', () => {
+    expect(Math.max(...samplesOf(oneCutReplacesAnother(2500 * MS), 'statusConvergenceMs'))).toBe(3500);
+  });
+
+  it('leaves out the time in which the controller could not respond', () => {
+    expect(samplesOf(stopsDuringSave(true), 'statusConvergenceMs')).toEqual([1000]);
+  });
+});
+
 describe('the property converges-in-3s', () => {
   it('passes if every list is correct, and counts as exercised for each pair of controllers once 3 s have passed', () => {
     const fixture = listingControllers();
     fixture.pass(3 * SECOND - 1);
-    fixture.end();
     expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
     fixture.pass(1);
     fixture.end();
@@ -62,51 +214,39 @@ describe('the property converges-in-3s', () => {
     expect(unseen.violated).toEqual(['converges-in-3s']);
   });
 
-  it('allows exactly 3 s, and measures the convergence time', () => {
-    const fixture = listingControllers().pass(10 * SECOND);
-    const earlier = fixture.measured.get('statusConvergenceMs')?.length ?? 0;
-    fixture.stop(2).pass(3 * SECOND - 1);
+  it.each<[string, (fixture: ControllerFixture, turn: number) => unknown]>([
+    ['a change of leader', (fixture, turn) => fixture.makeLeader(turn % 2)],
+    ["a flap of the dead node's link", ({ world }, turn) => world.setLink(0, 2, turn % 2 === 0 ? CUT : {})],
+    ['a link that is held up', ({ world }) => world.holdUp(0, 2, world.now + 5 * SECOND)],
+  ])('allows exactly 3 s after a crash, regardless of %s', (_, disturb) => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .stop(2)
+      .setOnline(1, 2, false);
+    for (const turn of [0, 1, 2]) {
+      disturb(fixture.pass(turn === 0 ? SECOND - 1 : SECOND), turn);
+      fixture.conditions();
+    }
     expect(fixture.violated).toEqual([]);
-    fixture
-      .setOnline(0, 2, false)
-      .setOnline(1, 2, false)
-      .pass(10 * SECOND);
-    expect(fixture.violated).toEqual([]);
-    expect(fixture.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
+    expect(fixture.pass(1).violated).toEqual(['converges-in-3s']);
   });
 
-  it.each([1, 2, 3])(
-    'keeps the deadline of a link that is held up for %i s, beside one held up for 2 s',
-    (seconds) => {
-      const fixture = listingControllers().pass(10 * SECOND);
-      const inTime = fixture.world.now + 200 * MS;
-      fixture.world.holdUp(0, 2, inTime + seconds * SECOND);
-      fixture.world.holdUp(1, 2, inTime + 2 * SECOND);
-      fixture.stop(2).setOnline(1, 2, false);
-      expect(fixture.pass((seconds + 3) * SECOND - 1).violated).toEqual([]);
-      expect(fixture.pass(1).violated).toEqual(['converges-in-3s']);
-    },
-  );
-
-  it('separately measures the convergence time after the observer has lost the leader whose view it used', () => {
-    const fixture = listingControllers().makeLeader(2).pass(SECOND);
-    fixture.stop(2).pass(2 * SECOND);
-    expect(fixture.measured.get('lostLeaderMs')).toBeUndefined();
-    fixture.setOnline(0, 2, false);
-    expect(fixture.measured.get('lostLeaderMs')).toEqual([2000]);
-    const other = listingControllers().makeLeader(2).pass(SECOND);
-    other.stop(1).setOnline(2, 1, false);
-    expect(other.measured.get('lostLeaderMs')).toBeUndefined();
+  it('allows no more time for a healthy member after a change of leader', () => {
+    const fixture = listingControllers()
+      .pass(10 * SECOND)
+      .makeLeader(2)
+      .setOnline(0, 1, false);
+    expect(fixture.pass(0).violated).toEqual(['converges-in-3s']);
   });
 
   it('fails if a list becomes wrong long after it was correct', () => {
     const fixture = listingControllers()
       .pass(20 * SECOND)
       .setOnline(0, 1, false);
-    expect(fixture.violated).toEqual(['converges-in-3s']);
+    expect(fixture.pass(0).violated).toEqual(['converges-in-3s']);
   });
 
-  it('restarts the deadline whenever a link, node or leader that determines the true status changes', () => {
+  it('restarts the 3 s of a partial partition whenever a link changes', () => {
     const fixture = listingControllers();
     for (let turn = 0; turn < 5; turn += 1) {
       fixture.world.setLink(0, 1, { cut: turn % 2 === 0, latency: [50_000, 200_000] });
@@ -122,7 +262,7 @@ describe('the property converges-in-3s', () => {
     const fixture = listingControllers().makeLeader(2);
     fixture.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
     fixture.conditions();
-    for (const node of [0, 1]) fixture.status(node, { leaderReport: { from: 2, view } });
+    for (const node of [0, 1]) fixture.status(node, { leaderReport: reportOf(2, view) });
     fixture
       .setOnline(0, 1, false)
       .setOnline(1, 0, false)
@@ -130,50 +270,6 @@ describe('the property converges-in-3s', () => {
     expect(fixture.violated).toEqual([]);
     // From here on there is no leader, and the last one's status no longer counts.
     fixture.pass(10 * SECOND);
-    expect(fixture.violated).toEqual(['converges-in-3s']);
-  });
-
-  it.each([
-    { since: '2 s', wait: 2 * SECOND, wrongFor: 3 * SECOND - 1, violated: [] },
-    { since: '2 s', wait: 2 * SECOND, wrongFor: 3 * SECOND, violated: ['converges-in-3s'] },
-    { since: '3 s', wait: 3 * SECOND, wrongFor: 0, violated: ['converges-in-3s'] },
-  ])(
-    'finds $violated if a list is wrong for $wrongFor µs after a reconnect to the leader of $since ago',
-    ({ wait, wrongFor, violated }) => {
-      const fixture = listingControllers()
-        .makeLeader(2)
-        .stop(1)
-        .setOnline(0, 1, false)
-        .setOnline(2, 1, false);
-      fixture.world.setLink(2, 0, { cut: true, latency: [50_000, 200_000] });
-      fixture
-        .conditions()
-        .setOnline(0, 2, false)
-        .setOnline(2, 0, false)
-        .passAsLeader(2, 4 * SECOND);
-      fixture.stop(2).startController(2).pass(wait);
-
-      fixture.world.setLink(2, 0, {});
-      fixture.conditions().setOnline(0, 2, true).setOnline(2, 0, true).setOnline(0, 1, true).pass(wrongFor);
-
-      expect(fixture.violated).toEqual(violated);
-    },
-  );
-
-  it('keeps the deadline if the link to a recent leader only gets slower', () => {
-    const fixture = listingControllers()
-      .makeLeader(2)
-      .passAsLeader(2, 4 * SECOND);
-    fixture
-      .stop(2)
-      .startController(2)
-      .stop(1)
-      .setOnline(2, 1, false)
-      .pass(2500 * MS);
-
-    fixture.world.setLink(2, 0, { latency: [300 * MS, 300 * MS] });
-    fixture.conditions().pass(500 * MS);
-
     expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
@@ -251,12 +347,6 @@ describe('the property converges-in-3s', () => {
     expect(outcomeOf(fixture)).toEqual({ causes: [], violation: 'converges-in-3s' });
   });
 
-  it('measures a change behind a link that stayed slow apart from the others', () => {
-    const fixture = stopsBehindSlowLink(3_500 * MS);
-    expect(Math.max(...(fixture.measured.get('checkedConvergenceMs') ?? []))).toBe(0);
-    expect(fixture.measured.get('statusConvergenceMs')).toContain(3500);
-  });
-
   it('fails if a leader lists itself as another incarnation than its disk has', () => {
     const fixture = listingControllers().makeLeader(2);
     expect(fixture.pass(0).violated).toEqual([]);
@@ -324,6 +414,27 @@ describe('the property lists-are-right', () => {
       .pass(5 * SECOND)
       .setOnline(0, 1, true);
     expect(ended(fixture).violated).toEqual(['lists-are-right']);
+  });
+});
+
+describe('the measure statusAccuracyAtAnyTime', () => {
+  it('counts the first 3 s after a change too', () => {
+    const fixture = listingControllers().setOnline(0, 1, false).pass(SECOND).setOnline(0, 1, true);
+    expect(fixture.pass(SECOND).end().shared.get('statusAccuracyAtAnyTime')).toEqual({ right: 170, n: 180 });
+  });
+});
+
+describe('the measure statusPromised', () => {
+  it('counts a change that lasts 3 s as unchecked if another link has broken meanwhile', () => {
+    const fixture = listingControllers().pass(SECOND);
+    fixture.world.setLink(1, 2, CUT);
+    // All six pairs were connected from the start, and two are not any more.
+    expect(
+      fixture
+        .conditions()
+        .pass(2 * SECOND)
+        .shared.get('statusPromised'),
+    ).toEqual({ right: 2, n: 4 });
   });
 });
 

@@ -1,10 +1,13 @@
 /** The measures that the cluster's monitors record, with their descriptions. An objective can limit each of them. */
 export const MEASURES: Readonly<Record<string, string>> = {
-  statusConvergenceMs: 'Time from a status change until a controller lists it',
-  checkedConvergenceMs: 'The same time, for the changes to which the limit of 3 s applies',
-  lostLeaderMs: 'The same time, for a peer that goes offline after the controller has lost its leader',
+  statusConvergenceMs:
+    "Time from a fault or a recovery until a controller's list is correct, or the next change comes",
+  checkedConvergenceMs: 'The same time, for a member that goes down or comes up, if the limit of 3 s applies',
+  lostLeaderMs: 'The same time, for a peer that goes offline while the controller loses its leader',
   statusAccuracy: 'Share of the listed statuses that are correct from 3 s after a change',
-  statusPromised: 'Share of the checks whose 3 s were not postponed because a link had stayed slow',
+  statusAccuracyAtAnyTime: 'Share of all listed statuses that are correct, also right after a change',
+  statusPromised:
+    'Share of the up/down changes that last 3 s to which the limit then applies without an exemption',
   falselyOffline: 'Times in a run that a controller listed a healthy peer as offline',
   leaderlessMs: 'Time for which a running member knows no leader, also at the start',
   leaderlessWarnings: 'Warnings in a run that there is no leader',

@@ -35,6 +35,11 @@ export class Connections {
     return this.known[a * this.nodes.length + b] ?? UNSTARTED;
   }
 
+  /** Returns the present condition of a link. */
+  link(from: number, to: number): Condition {
+    return CONDITIONS[this.conditionOfLink(from, to)] ?? 'broken';
+  }
+
   /** Reads the conditions of all nodes and links, and returns whether any has changed. */
   refresh(): boolean {
     const { nodes, known } = this;

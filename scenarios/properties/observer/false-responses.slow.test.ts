@@ -5,7 +5,7 @@ describe.each([
   ['warns-when-leaderless', 'stale-leader-silences-warning', '@follower', 'cut off from every leader'],
   ['warns-when-leaderless', 'no-checkquorum', '@leader', 'cut off from every leader'],
   ['one-leader-per-term', 'members-all-lead', '@follower', 'which its own log contradicts'],
-  ['converges-in-3s', 'members-all-connected', '@follower', 'which its /members contradicts'],
+  ['converges-in-3s', 'members-all-connected', '@follower', 'in /members, although it has been down'],
 ])('%s alone, and the bug %s', (property, bug, isolated, message) => {
   const keys = `cluster: { nodes: 3, config: { raft: { warnWhenLeaderlessFor: 10s } } }
 workload: { clients: 0 }

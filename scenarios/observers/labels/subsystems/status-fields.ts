@@ -1,4 +1,4 @@
-import { deadlineOf, listControllers, timeoutOf } from '../../../../core/controller/index.ts';
+import { deadlineOf, listControllers, reportedStatus, timeoutOf } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { leaseUntil } from '../../../../core/raft/index.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
@@ -22,7 +22,7 @@ export function statusState(controller: ControllerState, names: NodeNames): Stat
     "leader's view":
       leaderReport === null
         ? NONE
-        : `${names.statuses(leaderReport.view.online)} (from ${names.of(leaderReport.from)}, term ${leaderReport.view.term})`,
+        : `${names.statuses(leaderReport.view.online.map((_, id) => reportedStatus(leaderReport, id)))} (from ${names.of(leaderReport.from)}, term ${leaderReport.view.term})`,
     'agreed records': names.statuses(raft.replica.machine.status.map((record) => record?.online)),
     peers: names.list(peers.flatMap((peer, id) => (peer === undefined ? [] : [id]))),
     'view as leader': view === null ? NONE : names.statuses(view.online),

@@ -47,7 +47,7 @@ const SITUATIONS: Record<string, Record<string, Patch>> = {
     follows: {
       'status.peers.1.online': true,
       'status.peers.1.provenAt': 0,
-      'status.leaderReport': { from: 1, view: { term: 2, online: [true, true, false] } },
+      'status.leaderReport': { from: 1, view: { term: 2, online: [true, true, false] }, endsAt: [1, 1, 1] },
       'status.syncRequested': [false, undefined, true],
     },
     leads: {

@@ -161,7 +161,7 @@ function definitions({ node, others }: Violation, names: NodeNames): Parts {
       details: ofController((controller, time) => statusDetails(controller, names, time, isInvolved)),
     },
     'leaderless-warning': {
-      kinds: ['leaderless', 'leaderless-ended'],
+      kinds: ['leaderless', 'brief-leaders', 'leaderless-ended'],
       timers: ['leaderless'],
       state: ofController((controller, time) => leaderlessState(controller, names, time)),
       details: ofController(leaderlessDetails),

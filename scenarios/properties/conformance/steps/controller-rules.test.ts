@@ -54,7 +54,7 @@ testRule(
 testRule('word-goes-with-its-leader', 'an online leader', { ...PEERS, 'was.status.leaderReport.from': 1 }, [
   [SKIPPED, { 'was.status.leaderReport': null }],
   [HOLDS, { 'is.status.leaderReport': null }],
-  [HOLDS, { 'is.status.peers.1.online': false, 'is.status.leaderReport.unlisted': { expiresAt: NOW } }],
+  [HOLDS, { 'is.status.peers.1.online': false, 'is.status.leaderReport.unlistedSentAt': NOW }],
   ['keeps the view', { 'is.status.peers.1.online': false }],
 ]);
 

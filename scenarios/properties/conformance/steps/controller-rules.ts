@@ -121,8 +121,8 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was }) => was.status.leaderReport !== null,
     check(step) {
       const { leaderReport, peers } = step.is.status;
-      // The heartbeat timer drops the view of a leader that is not a peer.
-      if (leaderReport === null || leaderReport.unlisted !== undefined) return null;
+      // The statuses of a leader that is not a peer end by themselves.
+      if (leaderReport === null || leaderReport.unlistedSentAt !== undefined) return null;
       return peers[leaderReport.from]?.online === true
         ? null
         : `keeps the view of ${step.name(leaderReport.from)}, which is offline`;

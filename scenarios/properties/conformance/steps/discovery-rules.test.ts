@@ -79,6 +79,7 @@ testRule(
     message: { kind: 'hello-answer', contacts: [{ node: 2 }] },
     'was.cluster': 0,
     'was.membership.discovery': { known: [{ node: 1 }], repairing: false },
+    'was.fixed.settings': {},
     sent: [to(2, 'hello')],
   },
   [

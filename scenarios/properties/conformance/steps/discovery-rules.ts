@@ -1,11 +1,6 @@
+import { limitOf } from '../../../../core/controller/index.ts';
 import { controllerRule, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
-
-/** The maximum number of contacts in the response to a hello. */
-const MAX_LISTED = 32;
-
-/** The number of known nodes from which a controller may have no room for another one. */
-const MAX_KNOWN = 64;
 
 /** The step rules about the search for other controllers. */
 export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
@@ -68,7 +63,8 @@ export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
       'A controller responds to a hello with all its other contacts. A node of another deployment gets none, and does not become a contact.',
     requirements: ['S0.2'],
     on: ['hello'],
-    when: ({ node, from, is }) => from !== node && is.membership.discovery.known.length < MAX_KNOWN,
+    when: ({ node, from, is }) =>
+      from !== node && is.membership.discovery.known.length < limitOf('knownNodes', is.fixed.settings),
     check(step) {
       const { from, message, was, is } = step;
       const isOutsider = message.deployment !== was.fixed.settings.discovery.deployment;
@@ -76,7 +72,7 @@ export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
         return isOutsider ? 'accepts a node of another deployment' : `does not record ${step.name(from)}`;
       const expected = isOutsider ? [] : contactsOf(was).filter((node) => node !== from);
       const listed = sentTo(step, from, 'hello-answer')?.contacts.map(({ node }) => node) ?? [];
-      return listed.join() === expected.slice(0, MAX_LISTED).join()
+      return listed.join() === expected.slice(0, limitOf('hints', is.fixed.settings)).join()
         ? null
         : `lists ${listed.length} contacts to ${step.name(from)}, instead of ${expected.length}`;
     },
@@ -91,7 +87,7 @@ export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ message, was, is }) =>
       message.contacts.length > 0 &&
       (was.cluster === 0 || was.membership.discovery.repairing) &&
-      is.membership.discovery.known.length < MAX_KNOWN,
+      is.membership.discovery.known.length < limitOf('knownNodes', is.fixed.settings),
     check(step) {
       const { known } = step.was.membership.discovery;
       const ignored = step.message.contacts.find(

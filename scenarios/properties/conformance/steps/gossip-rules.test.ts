@@ -111,7 +111,11 @@ const hears = (...fields: Parameters<typeof update>) => ({ 'message.rumours': [u
 testRule(
   'newer-rumours-win',
   'a known update',
-  { ...was({ own: update(0, 'alive'), entries: [entry(1, 'suspect')] }), ...hears(1, 'suspect') },
+  {
+    ...was({ own: update(0, 'alive'), entries: [entry(1, 'suspect')] }),
+    'was.fixed.settings': {},
+    ...hears(1, 'suspect'),
+  },
   [
     [HOLDS, hears(1, 'alive', 1, 2), hears(1, 'dead', 0), hears(2, 'dead'), hears(0, 'dead', 0)],
     ['goes back', is({ 'own.refutation': 0 })],

@@ -1,3 +1,4 @@
+import { limitOf } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { allSent, controllerRule, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
@@ -121,6 +122,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       const { own } = is.membership.gossip;
       if (own.refutation < was.membership.gossip.own.refutation)
         return 'goes back to an older gossip update about itself';
+      const isFull = is.membership.gossip.entries.length >= limitOf('gossipEntries', is.fixed.settings);
       for (const update of message.rumours) {
         if (update.node === node) {
           if (own.standing !== 'alive' || isNewer(update, own))
@@ -128,6 +130,9 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
           continue;
         }
         const held = entryIn(was, update.node)?.update;
+        // A full table takes a new node only in place of a dead one, which it then forgets.
+        const mayBeMissing = held === undefined || held.standing === 'dead' || update.standing === 'dead';
+        if (isFull && mayBeMissing && entryIn(is, update.node) === undefined) continue;
         const isTaken = held === undefined ? update.standing !== 'dead' : isNewer(update, held);
         if (entryIn(is, update.node)?.update !== (isTaken ? update : held))
           return `${isTaken ? 'ignores a newer' : 'believes an outdated'} gossip update about ${step.name(update.node)}`;

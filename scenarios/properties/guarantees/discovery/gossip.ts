@@ -1,3 +1,4 @@
+import { limitOf } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
@@ -12,7 +13,7 @@ const GOSSIP_SPREADS = declared({ tier: 'guarantee', subject: 'discovery' }, [
   {
     id: 'gossip-spreads',
     sentence:
-      'Once all running controllers can exchange messages with each other, and nothing changes, each member of the cluster knows within the bound the address of every other running controller, and that it is alive.',
+      'Once all running controllers can exchange messages with each other, and nothing changes, each member of the cluster knows within the bound the address of every other running controller, and that it is alive, unless its table has no room for that node.',
     requirements: ['S0.2'],
     kind: 'eventually',
   },
@@ -100,6 +101,7 @@ class GossipMonitor implements ClusterMonitor {
           continue;
         this.report.exercise('gossip-spreads');
         const held = state.membership.gossip.entries.find(({ update }) => update.node === node)?.update;
+        if (held === undefined && isFull(state)) continue;
         const { address } = other.fixed.settings;
         // With message loss, a node may be a suspect at any time, but it refutes that before it is declared
         // dead.
@@ -125,6 +127,14 @@ class GossipMonitor implements ClusterMonitor {
     this.since = Math.max(this.view.now, this.connectivity.clearFrom);
     this.report.wakeAt(this.since + this.bound);
   }
+}
+
+/** Returns whether a gossip table is full, and has no dead node that it may forget. */
+function isFull({ membership, fixed: { settings } }: ControllerState): boolean {
+  const kept = membership.gossip.entries.filter(
+    ({ update }) => update.standing !== 'dead' || settings.discovery.seeds.includes(update.node),
+  );
+  return kept.length >= limitOf('gossipEntries', settings);
 }
 
 function isClusterMember({ raft, cluster }: ControllerState): boolean {

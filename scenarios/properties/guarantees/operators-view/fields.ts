@@ -44,13 +44,15 @@ export class MemberListCheck {
     for (const line of listed) {
       const { id } = line;
       const isSelf = id === state.raft.fixed.self;
-      const isPresent = isSelf || isConnected(state, id);
+      const isMember = memberOf(configuration, id) !== undefined;
+      const isPresent =
+        isSelf || (isMember ? state.status.peers[id]?.online === true : isConnected(state, id));
       const truth = this.settings[id];
       // The settings of a node that has never run are unknown; only an initial configuration can have its
       // address.
       const address = truth === undefined ? line.addr : truth.address;
       const heard = isSelf || (state.status.peers[id]?.heardSentAt ?? -1) >= 0;
-      const connections = isPresent && !isSelf && memberOf(configuration, id) !== undefined ? 1 : 0;
+      const connections = isPresent && !isSelf && isMember ? 1 : 0;
       const wrong =
         this.compareField(id, 'addr', line.addr, isSelf || isLocated(state, id) ? address : '') ??
         this.compareField(id, 'isLeader', line.isLeader, state.raft.leader === id) ??

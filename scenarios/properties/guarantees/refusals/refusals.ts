@@ -1,4 +1,4 @@
-import { MAX_PENDING } from '../../../../core/controller/forwarding/forwarding.ts';
+import { limitOf } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
@@ -117,7 +117,7 @@ class RefusalMonitor implements ClusterMonitor {
       body.outcome.kind === 'refused' &&
       body.outcome.refusal.code === 'BUSY'
     )
-      this.check(node, 'an operator with BUSY', [[FULL_QUEUE, open.size >= MAX_PENDING]]);
+      this.check(node, 'an operator with BUSY', [[FULL_QUEUE, open.size >= this.maxPending]]);
     else if (body.kind === 'refused' && body.reason === 'BUSY')
       this.check(node, 'a client with BUSY', [
         [
@@ -127,6 +127,10 @@ class RefusalMonitor implements ClusterMonitor {
         ],
         [OCCUPIED, memberNodes(this.view).some((each) => record.wasOccupied(each, from))],
       ]);
+  }
+
+  private get maxPending(): number {
+    return limitOf('forwardedRequests', this.record.context.controller ?? {});
   }
 
   private onJoinEnd(leader: number, note: JoinEnd): void {
@@ -145,7 +149,7 @@ class RefusalMonitor implements ClusterMonitor {
                 isStartingJoin(this.record, leader) ||
                 hasUnboundMember(this.record, leader, node),
             ],
-            [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= MAX_PENDING],
+            [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= this.maxPending],
           ]
         : joinReasons(
             this.record,

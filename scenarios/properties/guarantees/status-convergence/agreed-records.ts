@@ -1,10 +1,10 @@
 import { isOnline } from '../../../../core/controller/index.ts';
 import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
-import type { Observation } from '../../documented/observation.ts';
+import type { Connection, Observation } from '../../documented/observation.ts';
 import { CONVERGENCE_BOUND } from '../../documented/status-convergence.ts';
-import { TrueStatuses, formatStatus } from '../../documented/true-statuses.ts';
-import type { TrueStatus } from '../../documented/true-statuses.ts';
+import { formatStatus, isListedAs, rowOf } from '../../documented/list-rows.ts';
+import { StatusRows } from '../../documented/status-rows.ts';
 import type { RaftOptions } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { isActiveAs, majorityOf } from '../../tracking/log-reading.ts';
@@ -26,14 +26,16 @@ const MAX_APPLY_DELAY = 5_000;
  * after earlier lost entries, which Raft resends on its own schedule.
  *
  * A (`a`) is the observer, which holds the record, and B (`b`) is its subject. Deadlines are not stored:
- * `deadlineOf` derives them from `truth` and the times below. A method that postpones one must therefore also
+ * `deadlineOf` derives them from the connections and the times below. A method that postpones one must therefore also
  * schedule a wake-up for it.
  */
 export class AgreedRecords {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly world: Observation;
-  private readonly truth: TrueStatuses;
+  private readonly rows: StatusRows;
+  /** By node: the connection to the leader for which `resentBy` was last read. */
+  private readonly connections: Connection[] = [];
   /** The node that holds the lease and is connected to a majority, or -1, and the true time since when. */
   private leader = { node: -1, since: 0 };
   private readonly options: ClusterContext['options'];
@@ -85,7 +87,7 @@ export class AgreedRecords {
     this.view = view;
     this.report = report;
     this.world = world;
-    this.truth = TrueStatuses.of(world);
+    this.rows = StatusRows.of(world);
     this.options = context.options;
     const { maxAppendEntries, applyDelay, heartbeatInterval } = context.options;
     this.isBoundChecked =
@@ -96,10 +98,7 @@ export class AgreedRecords {
     for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.checkedPeriods.push(-1);
     for (let node = 0; node < view.nodeCount; node += 1) this.writesSince.push(0);
     if (!this.isBoundChecked) return;
-    this.truth.listen({
-      onTruth: (truth) => this.onTruth(truth),
-      onRefreshed: () => this.refresh(),
-    });
+    this.rows.listen({ onDisturbance: () => this.onDisturbance() });
     world.listen({
       onResponses: (node, before) => {
         if (before?.holdsLease !== true && world.responses(node)?.holdsLease === true) this.onLease(node);
@@ -113,7 +112,7 @@ export class AgreedRecords {
     this.refresh();
   }
 
-  /** Finds the leader that can commit records, after a change of the true statuses or of a configuration. */
+  /** Finds the leader that can commit records, after a disturbance or a change of a configuration. */
   refresh(): void {
     if (!this.isBoundChecked) return;
     const { view, world } = this;
@@ -146,10 +145,19 @@ export class AgreedRecords {
     this.lastScheduled = time;
   }
 
-  /** Schedules the check of a record. */
-  private onTruth({ observer, subject, since }: TrueStatus): void {
-    this.checkAt(since + this.bound);
-    if (this.world.responses(subject)?.holdsLease === true) this.awaitResend(subject, observer);
+  /** Schedules the checks of the records, and notes what a link to the leader may have lost before it changed. */
+  private onDisturbance(): void {
+    this.refresh();
+    const { world } = this;
+    const leader = this.leader.node;
+    if (leader < 0) return;
+    for (const node of world.controllers) {
+      const connection = world.connection(leader, node);
+      if (connection !== this.connections[node] || this.rows.membersChangedAt === world.now)
+        this.awaitResend(leader, node);
+      this.connections[node] = connection;
+      this.checkAt(Math.max(world.now, connection.since, world.extendedUntil(leader, node)) + this.bound);
+    }
   }
 
   /** Records when a leader will resend the messages that are in flight to A, and possibly lost. */
@@ -171,6 +179,7 @@ export class AgreedRecords {
    */
   wake(): void {
     if (!this.isBoundChecked) return;
+    this.rows.refresh();
     const { nodeCount, now } = this.view;
     for (let a = 0; a < nodeCount; a += 1) {
       for (let b = 0; b < nodeCount; b += 1) {
@@ -191,17 +200,20 @@ export class AgreedRecords {
   }
 
   /**
-   * Returns the true time since which A has been connected to the same writable leader and that leader's true
-   * status of B has been constant. Returns Infinity if that is not the case now.
+   * Returns the true time since which A has been connected to the same writable leader, and that leader's connection to
+   * B and the members have been constant. Returns Infinity if that is not the case now.
    */
   private periodStartOf(a: number, b: number): number {
-    const truth = this.truth.of(a, b);
-    const { leader } = this;
-    const ofLeader = leader.node < 0 ? undefined : this.truth.of(leader.node, b);
-    if (truth?.online === undefined || truth.reference !== leader.node || ofLeader?.online === undefined) {
-      return Infinity;
-    }
-    return Math.max(truth.since, ofLeader.since, leader.since, this.writesSince[leader.node] ?? 0);
+    const { world, rows } = this;
+    const { node: leader, since } = this.leader;
+    if (leader < 0 || rows.expected(leader, b) === undefined) return Infinity;
+    const [toA, toB] = [world.connection(leader, a), world.connection(leader, b)];
+    const isMember = [a, leader].every((node) => isListedAs(world.responses(node), a, world.disk(a)));
+    const hasRow = [a, leader].every((node) => rowOf(world.responses(node), b) !== undefined);
+    const isClear = toA.condition === 'works' && rows.expected(leader, a)?.online === true;
+    if (!isClear || !isMember || !hasRow) return Infinity;
+    const changes = [toA.since, toB.since, world.extendedUntil(leader, b), rows.membersChangedAt];
+    return Math.max(...changes, since, this.writesSince[leader] ?? 0);
   }
 
   /**
@@ -216,8 +228,7 @@ export class AgreedRecords {
 
   /** Returns whether the node can exchange messages with the leader in both directions. */
   private follows(node: number): boolean {
-    const leader = this.leader.node;
-    return this.truth.of(node, leader)?.reference === leader;
+    return this.world.connection(node, this.leader.node).condition !== 'broken';
   }
 
   private check(a: number, b: number): void {

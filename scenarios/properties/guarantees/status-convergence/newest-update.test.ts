@@ -4,7 +4,7 @@ import type { Input } from '../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { documented } from '../../testing/controllers.ts';
-import { startedControllers, heartbeat } from './testing/status-fixture.ts';
+import { startedControllers, heartbeat, reportOf } from './testing/status-fixture.ts';
 
 describe('the property newest-word', () => {
   const word = (term: number): LeaderView => ({ term, online: [true, true, true] });
@@ -21,7 +21,7 @@ describe('the property newest-word', () => {
       from: 1,
       message: heartbeat(1, 0, { sentAt, view }),
     };
-    return fixture.status(0, { leaderReport: by === null ? null : { from: 1, view: by } }, input);
+    return fixture.status(0, { leaderReport: by === null ? null : reportOf(1, by) }, input);
   };
 
   it("passes if a controller uses the leader's status update that was sent last, in any order of arrival, and counts those that arrived late", () => {
@@ -36,7 +36,7 @@ describe('the property newest-word', () => {
     expect(told(told(bare(), 20, newer, newer), 10, older, older).violated).toEqual(['newest-word']);
     const fixture = told(bare(), 20, newer, newer);
     const message = { kind: 'sync-response', sentAt: 10, view: older } as const;
-    fixture.status(0, { leaderReport: { from: 1, view: older } }, { kind: 'receive', from: 1, message });
+    fixture.status(0, { leaderReport: reportOf(1, older) }, { kind: 'receive', from: 1, message });
     expect(fixture.violated).toEqual(['newest-word']);
   });
 

@@ -5,7 +5,14 @@ import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { documented } from '../../testing/controllers.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { peer } from '../../testing/builders.ts';
-import { MS, SECOND, connectedControllers, deliverHeartbeats, records } from './testing/status-fixture.ts';
+import {
+  MS,
+  SECOND,
+  connectedControllers,
+  deliverHeartbeats,
+  records,
+  reportOf,
+} from './testing/status-fixture.ts';
 
 describe('the property record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
@@ -13,7 +20,7 @@ describe('the property record-converges', () => {
     fixture.makeLeader(2);
     const view: LeaderView = { term: 1, online: [true, true, true] };
     fixture.status(2, { view });
-    for (const node of [0, 1]) fixture.status(node, { leaderReport: { from: 2, view } });
+    for (const node of [0, 1]) fixture.status(node, { leaderReport: reportOf(2, view) });
     return fixture;
   };
   const audits = (...online: readonly (boolean | undefined)[]): StatusAudit[] =>
@@ -120,7 +127,7 @@ describe('the property record-converges', () => {
       return fixture
         .setOnline(2, 0, false)
         .status(2, { view })
-        .status(1, { leaderReport: { from: 2, view } });
+        .status(1, { leaderReport: reportOf(2, view) });
     };
 
     it.each([200 * MS, 2 * SECOND])('keeps the deadline after heartbeats that took %i µs', (delay) => {

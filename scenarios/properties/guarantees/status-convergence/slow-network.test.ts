@@ -10,6 +10,7 @@ import {
   connectedControllers,
   records,
   withNetwork,
+  reportOf,
 } from './testing/status-fixture.ts';
 import type { Patch } from '../../../testing/patch.ts';
 import { context } from '../../testing/builders.ts';
@@ -47,7 +48,7 @@ describe('the property nobody-offline-when-slow', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
     const turns: readonly ((fixture: ControllerFixture) => ControllerFixture)[] = [
       (fixture) => fixture.setOnline(0, 1, false),
-      (fixture) => fixture.status(0, { leaderReport: { from: 2, view } }),
+      (fixture) => fixture.status(0, { leaderReport: reportOf(2, view) }),
       (fixture) => fixture.applyRecords(0, records(true, false)),
     ];
     for (const turn of turns) {
@@ -115,7 +116,7 @@ describe('the property nobody-offline-when-calm', () => {
     const sees = calm().pass(1).setOnline(0, 1, false).setOnline(0, 1, true);
     const lists_ = calm()
       .pass(1)
-      .status(0, { leaderReport: { from: 2, view } })
+      .status(0, { leaderReport: reportOf(2, view) })
       .status(0, { leaderReport: null });
     expect(sees.violated).toContain('nobody-offline-when-calm');
     expect(lists_.violated).toContain('nobody-offline-when-calm');
@@ -159,11 +160,13 @@ const STATUS = 'ctrl2.state.status';
 const NETWORK = {
   context,
   'ctrl1.state': { raft: LEADING },
-  'ctrl2.state': { raft: LEADING, status: { view: null, leaderReport: null, peers: [{ online: true }] } },
+  'ctrl2.state': {
+    raft: LEADING,
+    status: { view: null, leaderReport: null, peers: [{ online: true }, undefined, {}] },
+  },
   'context.profile.disk.latency.1': 10_000,
   heartbeat: { baseTimeout: 2_000_000, interval: 250_000, dynamicAdjustment: true },
-  truth: { online: true, since: 0 },
-  memberFrom: 0,
+  truth: { rule: 2, since: 0 },
   warmPairs: 12,
   heldUntil: 0,
   loss: 0,
@@ -182,21 +185,18 @@ const UNHEALTHY = [
 const seenOnline = { [`${STATUS}.peers.2.online`]: true };
 const reportedAs = (online: boolean): Patch => ({
   [`${STATUS}.leaderReport.view.online`]: [true, true, online],
+  [`${STATUS}.leaderReport.endsAt`]: [1, 1, 1],
 });
 
 /** Checks what ctrl2 knows of ctrl3 twice a second, until the first violation. */
 function poll(s: typeof NETWORK, { world, report, lines }: Bench): void {
   const truth = {
-    of: (_: number, id: number) => (id === 2 ? s.truth : undefined),
+    expected: (_: number, id: number) => (id === 2 ? s.truth : undefined),
   };
   const network = new SlowNetwork(s.context, partial(s), world, report, partial(truth));
   world.holdUp(2, 3, s.heldUntil);
   world.setOneWay(2, 3, { ...world.link(2, 3), loss: s.loss });
   for (; world.now < 25_000_000 && lines.length === 0; world.now += 500_000) {
-    const members = world.now >= s.memberFrom ? LEADING.configuration.members : [];
-    world.node(2).state = partial({
-      raft: { ...LEADING, configuration: { members: members.map((each) => ({ ...each, incarnation: 1 })) } },
-    });
     network.refresh();
     network.updateWarmPairs(s.warmPairs);
     network.checkPeriodically(1);
@@ -235,6 +235,5 @@ testCases('applies nobody-offline-when-calm within its limits', { ...NETWORK, [L
   ['at 10000000: nobody-offline-when-calm', {}, { 'heartbeat.baseTimeout': 990_001 }, reportedAs(true)],
   ['seen online, listed offline [2]', { ...seenOnline, ...reportedAs(false) }],
   ['at 11000000:', { heldUntil: 200_001 }, { 'truth.since': 1 }],
-  ['at 20000000:', { ...reportedAs(true), memberFrom: 10_000_001 }],
-  [SILENT, ...UNHEALTHY, seenOnline, { 'heartbeat.baseTimeout': 990_000 }, { 'truth.online': false }],
+  [SILENT, ...UNHEALTHY, seenOnline, { 'heartbeat.baseTimeout': 990_000 }, { 'truth.rule': 1 }],
 ]);

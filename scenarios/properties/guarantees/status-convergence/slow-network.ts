@@ -8,9 +8,8 @@ import type { Reporter, View, ClusterContext } from '../../cluster.ts';
 import { isAwake } from '../../availability/conditions.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { DOCUMENTED_LATENCY } from '../../bounds.ts';
-import { formatStatus } from '../../documented/true-statuses.ts';
-import type { TrueStatuses } from '../../documented/true-statuses.ts';
-import { memberOf } from '../../tracking/log-reading.ts';
+import { formatStatus } from '../../documented/list-rows.ts';
+import type { StatusRows } from '../../documented/status-rows.ts';
 
 /** The maximum latency at which nobody-offline-when-slow applies, in microseconds. */
 const MAX_SLOW_LATENCY = 1_500_000;
@@ -73,14 +72,9 @@ export class SlowNetwork {
   private readonly report: Reporter;
   private readonly isSlowNetwork: boolean;
   private readonly isCalmNetwork: boolean;
-  private readonly truth: TrueStatuses;
+  private readonly rows: StatusRows;
   private readonly connectivity: Connectivity;
   private readonly members: readonly number[];
-  /**
-   * By observer and subject: the last true time at which the subject did not know that the observer is a
-   * member, and so did not monitor it.
-   */
-  private readonly nonMemberAt: Micros[] = [];
   /** By node: the true time of its last check. */
   private readonly checkedAt: Micros[] = [];
   /**
@@ -103,9 +97,9 @@ export class SlowNetwork {
     controller: ControllerLayerSettings,
     view: View,
     report: Reporter,
-    truth: TrueStatuses,
+    rows: StatusRows,
   ) {
-    this.truth = truth;
+    this.rows = rows;
     this.isCalmNetwork = isCalm(context, controller);
     this.view = view;
     this.report = report;
@@ -181,20 +175,19 @@ export class SlowNetwork {
   }
 
   /**
-   * Checks nobody-offline-when-calm for the controllers whose true status has been online for long enough.
+   * Checks nobody-offline-when-calm for the controllers that have run among healthy links for long enough.
    */
   private checkCalm(node: number): void {
     const { view } = this;
     const status = asController(view.state(node))?.status;
     if (status === undefined) return;
     for (let id = 0; id < view.nodeCount; id += 1) {
-      const pair = node * view.nodeCount + id;
-      if (!this.knowsAsMember(id, node)) this.nonMemberAt[pair] = view.now;
-      const truth = this.truth.of(node, id);
-      if (truth?.online !== true || view.now < truth.since + SETTLING_TIME) continue;
+      const expected = this.rows.expected(node, id);
+      // This step may have removed the member, which the rows take in only at the end of the instant.
+      if (id !== node && status.peers[id] === undefined) continue;
+      if (expected?.rule !== 2 || view.now < expected.since + SETTLING_TIME) continue;
       this.report.exercise('nobody-offline-when-calm');
-      const wasNonMember = view.now < (this.nonMemberAt[pair] ?? -Infinity) + SETTLING_TIME;
-      const seen = wasNonMember || isOnlineLocally(status, node, id);
+      const seen = isOnlineLocally(status, node, id);
       const listed = isOnline(status, node, id);
       if (seen && listed) continue;
       this.report.violate('nobody-offline-when-calm', {
@@ -217,13 +210,6 @@ export class SlowNetwork {
     let from = this.view.now;
     for (const a of members) for (const b of members) from = Math.max(from, connectivity.inTimeFrom(a, b));
     return from;
-  }
-
-  /** Returns whether a peer is down or has the node in its configuration. It does not monitor non-members. */
-  private knowsAsMember(peer: number, node: number): boolean {
-    const members = asController(this.view.state(peer))?.raft.configuration;
-    const own = asController(this.view.state(node))?.raft.durable.incarnation;
-    return members === undefined || peer === node || memberOf(members, node)?.incarnation === own;
   }
 
   private isHealthy(): boolean {

@@ -2,6 +2,7 @@ import { BEAT } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Fault, Input } from '../../../../sim/index.ts';
 import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { hasSameStatuses } from '../../../nodes/raft-cluster/state-parts.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type {
@@ -15,13 +16,12 @@ import type {
 import { StatusAudits } from './audit.ts';
 import { AgreedRecords } from './agreed-records.ts';
 import { NewestUpdate } from './newest-update.ts';
-import { OneWayLeader } from './one-way-leader.ts';
 import { StatusProposals } from './proposals.ts';
 import { SlowNetwork } from './slow-network.ts';
 import { ActiveSync } from './sync.ts';
 import { DynamicThreshold } from './threshold.ts';
 import { declared } from '../../declaration.ts';
-import { TrueStatuses } from '../../documented/true-statuses.ts';
+import { StatusRows } from '../../documented/status-rows.ts';
 import { statusExemptions } from '../../observer/documented-conditions.ts';
 import { Observer } from '../../observer/observer.ts';
 import { ScopedView } from '../../per-cluster/scoped-view.ts';
@@ -63,15 +63,6 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
     sentence:
       'Of all status updates that have arrived from a leader, a controller uses the one that was sent last, regardless of the order of arrival.',
     requirements: ['S1.6'],
-    kind: 'always',
-  },
-  {
-    id: 'heard-leader-counts',
-    tier: 'conformance',
-    ruleFile: 'scenarios/properties/guarantees/status-convergence/one-way-leader.ts',
-    sentence:
-      "A controller that receives a leader's updates, but is offline in the leader's view, lists itself as online and the others as it sees them.",
-    requirements: ['S1.5', 'S1.6'],
     kind: 'always',
   },
   {
@@ -128,7 +119,6 @@ class StatusesMonitor implements ClusterMonitor {
   private readonly sync: ActiveSync;
   private readonly audits: StatusAudits;
   private readonly proposals: StatusProposals;
-  private readonly oneWayLeader: OneWayLeader;
   /**
    * By node: the last true time at which a save or a change of the conditions may have delayed its timers.
    */
@@ -143,12 +133,11 @@ class StatusesMonitor implements ClusterMonitor {
     const isPromised = statusExemptions(context, controller, 0).length === 0;
     this.records = new AgreedRecords(context, view, report, this.observer, isPromised);
     this.threshold = new DynamicThreshold(controller.heartbeat, view, report);
-    this.slow = new SlowNetwork(context, controller, view, report, TrueStatuses.of(this.observer));
+    this.slow = new SlowNetwork(context, controller, view, report, StatusRows.of(this.observer));
     this.updates = new NewestUpdate(view, report);
     this.sync = new ActiveSync(view, report);
     this.audits = new StatusAudits(view, report);
     this.proposals = new StatusProposals(view, report);
-    this.oneWayLeader = new OneWayLeader(view, report);
     for (let node = 0; node < view.nodeCount; node += 1) this.delayedAt.push(0);
   }
 
@@ -264,9 +253,9 @@ class StatusesMonitor implements ClusterMonitor {
         // The clock of a successor that is not in the log yet cannot be compared with that of the peer.
         if (message.incarnation === after.peers[from]?.incarnation)
           this.updates.onUpdate(node, from, message.sentAt, message.view, after);
-        // A heartbeat without a leader's status update can change only the status of its sender.
+        // A heartbeat that repeats the leader's statuses can change only the status of its sender.
         if (
-          before.leaderReport === after.leaderReport &&
+          hasSameStatuses(before.leaderReport, after.leaderReport) &&
           before.view === after.view &&
           isPeerUnchanged(before, after, from)
         )
@@ -279,7 +268,6 @@ class StatusesMonitor implements ClusterMonitor {
     this.threshold.checkTimeouts(node, before, after, isPunctual);
     if (before.view !== after.view) this.threshold.checkLeaderView(node, after);
     this.slow.check(node);
-    this.oneWayLeader.check(node, after);
     this.sync.onStep(node, now);
   }
 }

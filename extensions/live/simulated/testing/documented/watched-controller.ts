@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { note } from 'lockstep/assert';
 import type { CommandHost } from '../../../../../cli/command-host.ts';
 import { runController } from '../../../commands/run-controller.ts';
+import { listControllers } from '../../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../../core/controller/index.ts';
 import type { ControllerTypes } from '../../../controller/controller-types.ts';
 import type { Caller } from '../../../identity/authenticator.ts';
@@ -73,12 +74,8 @@ function askSoon(isAwaited: boolean): void {
 /** Asks after each step that may have changed a list without a line in the log. */
 function onState(state: ControllerState | null): void {
   if (state === null) return;
-  const { peers, view, leaderReport } = state.status;
-  const { commit, configuration } = state.raft;
-  const flags = configuration.members.map(
-    ({ id }) => `${peers[id]?.online} ${leaderReport?.view.online[id]}`,
-  );
-  const statuses = `${commit} ${view !== null} ${flags.join()}`;
+  const flags = listControllers(state).map(({ id, online, local }) => `${id} ${online} ${local}`);
+  const statuses = `${state.raft.commit} ${state.status.view !== null} ${flags.join()}`;
   if (statuses !== latest.statuses || due.ask) askSoon(false);
   latest.statuses = statuses;
 }

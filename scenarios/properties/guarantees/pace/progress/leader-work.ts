@@ -1,5 +1,5 @@
 // Property: work-gets-done, for a leader's work that needs other members.
-import type { ControllerState } from '../../../../../core/controller/index.ts';
+import type { ControllerState, OperatorVerb } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { asMember, isBlank } from '../../../../nodes/raft-cluster/types.ts';
 import { longestRoundTrip } from '../../../bounds.ts';
@@ -85,7 +85,7 @@ export class LeaderWork {
     const { heartbeatInterval, leaderLeaseTimeout, electionTimeout } = fixed.options;
     // With shorter timeouts, a leader rightly doubts that it would keep its majority after a change.
     if (Math.min(leaderLeaseTimeout - heartbeatInterval, electionTimeout) < this.exchange) return;
-    const expect = (what: string, key: number, within: Micros, tolerance?: number): void => {
+    const expect = (what: string, key: number | string, within: Micros, tolerance?: number): void => {
       const peers = others.map(({ id }) => id);
       this.expect(state, what, `${configuration.index} ${busyAt} ${key}`, peers, within, tolerance);
     };
@@ -95,11 +95,17 @@ export class LeaderWork {
     if (controller === undefined) return;
     const { join, operate } = controller.fixed.settings;
     const { joining, operating } = controller.membership;
-    for (const { token, waiting } of operating.serving.operations)
+    // A promotion waits for its member to catch up, so each entry that this acknowledges is progress.
+    const progressOf = (operation: OperatorVerb): number => {
+      const isPromotion = operation.verb === 'set-suffrage' && operation.suffrage === 'voter';
+      const acknowledged = isPromotion ? (leadership.streams[operation.node]?.acknowledged ?? 0) : Infinity;
+      return acknowledged < state.commit ? acknowledged : -1;
+    };
+    for (const { token, waiting, operation } of operating.serving.operations)
       if (!waiting)
         expect(
           "carried out an operator's request",
-          token,
+          `${token} ${progressOf(operation)}`,
           operate.retryInterval + this.resend + 2 * this.exchange,
         );
     const { job } = joining.leading;

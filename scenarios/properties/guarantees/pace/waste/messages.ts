@@ -1,4 +1,5 @@
 // Properties: no-needless-messages and steps-waste-nothing, apart from a leader's appends and snapshots.
+import { dequal } from 'dequal';
 import type { ControllerState, LeaderView } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { memberOf } from '../../../tracking/log-reading.ts';
@@ -97,7 +98,9 @@ export class Messages {
     if (isUnlisted && to === step.from && to === step.before.leader) return null;
     if (step.cause !== 'beat timer') {
       if (!isSameView(step.was?.status.view ?? null, view)) return null;
-      const count = (this.earlyBeats[to] = (this.earlyBeats[to] ?? 0) + 1);
+      // A peer that comes or goes may prompt heartbeats, and the timeout bounds how often that happens.
+      const isPrompted = step.notes.some(({ kind }) => kind === 'local-status');
+      const count = (this.earlyBeats[to] = (this.earlyBeats[to] ?? 0) + (isPrompted ? 0 : 1));
       return count > 2 ? CHATTY : 'early, and without news';
     }
     this.earlyBeats[to] = 0;
@@ -149,7 +152,7 @@ function isRepeated(sent: readonly Sent[], position: number, { to, kind, message
     // The network can duplicate a forwarded request, and each copy gets a response.
     if (kind === 'forward-response') return false;
     if (kind === 'append' && (earlier.message as typeof message).prevIndex !== message.prevIndex) continue;
-    if (REASONS[kind] !== 'any' || JSON.stringify(earlier.message) === JSON.stringify(message)) return true;
+    if (REASONS[kind] !== 'any' || dequal(earlier.message, message)) return true;
   }
   return false;
 }

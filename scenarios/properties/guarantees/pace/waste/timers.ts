@@ -42,7 +42,8 @@ export class Timers {
     let isNeedless = share < 1;
     if (cause === 'expiry timer') {
       // This timer finds nothing to do only if a heartbeat has extended the timeout for which it was set.
-      isNeedless = step.notes.length === 0 && was?.status.peers === this.peers;
+      const isIdle = step.notes.length === 0 && was?.status.leaderReport === is?.status.leaderReport;
+      isNeedless = isIdle && was?.status.peers === this.peers;
       this.peers = is?.status.peers;
     }
     if (!isNeedless && hasty < HASTY_EXPIRIES) return;

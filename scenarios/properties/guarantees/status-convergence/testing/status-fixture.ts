@@ -1,4 +1,9 @@
-import type { StatusHeartbeat, StatusRecord } from '../../../../../core/controller/index.ts';
+import type {
+  LeaderView,
+  StatusHeartbeat,
+  StatusRecord,
+  StatusState,
+} from '../../../../../core/controller/index.ts';
 import { DEFAULTS } from '../../../../input/file/defaults.ts';
 import type { ClusterContext } from '../../../cluster.ts';
 import { ControllerFixture, documented } from '../../../testing/controllers.ts';
@@ -53,6 +58,11 @@ export function withNetwork(network: Partial<ClusterContext['profile']['network'
 /** Returns the status records for these statuses, by node. Undefined stands for a missing record. */
 export const records = (...online: readonly (boolean | undefined)[]): (StatusRecord | undefined)[] =>
   online.map((each, id) => (each === undefined ? undefined : { online: each, incarnation: id + 1 }));
+
+/** Returns a leader's report whose statuses never end. */
+export function reportOf(from: number, view: LeaderView): StatusState['leaderReport'] {
+  return { from, view, endsAt: view.online.map(() => Infinity), contact: null };
+}
 
 /** Returns a heartbeat message from one controller to another, with the given changes. */
 export function heartbeat(from: number, to: number, change: Partial<StatusHeartbeat>): StatusHeartbeat {

@@ -1,0 +1,65 @@
+import type { Micros } from '../../../sim/index.ts';
+import type { Observation } from './observation.ts';
+
+/**
+ * Which controllers can reach each other, from the simulator's record. Two are reachable if a chain of open links leads
+ * from each to the other. A link is open if it delivers messages between two running controllers of one cluster.
+ */
+export class Reachability {
+  private readonly world: Observation;
+  /** By sender and receiver: the last true time at which the link was open, or Infinity while it is. */
+  private readonly openUntil: Micros[][];
+  /** The same for a link on which a message could leave, and later be echoed over the opposite link. */
+  private readonly echoedUntil: Micros[][];
+
+  constructor(world: Observation) {
+    this.world = world;
+    this.openUntil = world.controllers.map(() => world.controllers.map(() => -Infinity));
+    this.echoedUntil = this.openUntil.map((links) => [...links]);
+  }
+
+  /** Reads all links. */
+  refresh(): void {
+    const { world, openUntil } = this;
+    for (const [from, links] of openUntil.entries())
+      for (const [to, until] of links.entries())
+        links[to] = this.isOpen(from, to) ? Infinity : Math.min(until, world.now);
+    for (const [from, links] of this.echoedUntil.entries())
+      for (const [to, until] of links.entries())
+        links[to] = this.isOpenNow(to, from) ? (openUntil[from]?.[to] ?? until) : Math.min(until, world.now);
+  }
+
+  /** Returns the nodes that are reachable from a node, itself included. */
+  partitionOf(node: number): number[] {
+    const senders = this.closureOf(node, (a, b) => this.isOpenNow(b, a));
+    return this.closureOf(node, (a, b) => this.isOpenNow(a, b)).filter((each) => senders.includes(each));
+  }
+
+  /** Returns the last true time at which a node could send a heartbeat that a peer could echo, or Infinity. */
+  provableUntil(node: number, peer: number): Micros {
+    return this.echoedUntil[node]?.[peer] ?? -Infinity;
+  }
+
+  private isOpenNow(from: number, to: number): boolean {
+    return this.openUntil[from]?.[to] === Infinity;
+  }
+
+  private closureOf(node: number, leadsTo: (a: number, b: number) => boolean): number[] {
+    const found = [node];
+    for (const a of found)
+      for (const b of this.world.controllers) if (leadsTo(a, b) && !found.includes(b)) found.push(b);
+    return found;
+  }
+
+  private isOpen(from: number, to: number): boolean {
+    const { world } = this;
+    const cluster = world.disk(from)?.cluster;
+    const isOneCluster = cluster !== undefined && cluster === world.disk(to)?.cluster;
+    return isOneCluster && runs(world, from) && runs(world, to) && world.link(from, to) !== 'broken';
+  }
+}
+
+/** Returns whether a node is up and not paused. */
+export function runs(world: Observation, node: number): boolean {
+  return world.connection(node, node).condition !== 'broken';
+}

@@ -1,0 +1,116 @@
+import { defineExcuse } from '../../../sim/index.ts';
+import type { Excuse, Micros } from '../../../sim/index.ts';
+import type { Observation } from './observation.ts';
+import { runs } from './reachability.ts';
+import type { StatusRow, StatusRows } from './status-rows.ts';
+
+/** Exemption a of converges-in-3s. */
+export const NEWER_CUT = defineExcuse({ effect: 'exempt', cause: 'after one cut had replaced another' });
+/** Exemption b. */
+export const SLOW_LINK = defineExcuse({ effect: 'exempt', cause: 'behind a link that stayed slow' });
+/** Exemption c. */
+export const HELD_UP = defineExcuse({ effect: 'exempt', cause: 'behind messages that held up a link' });
+/** Exemption d. */
+export const SUSPENDED = defineExcuse({ effect: 'exempt', cause: 'after a clock had stood still' });
+/** Exemption e. */
+export const BUSY = defineExcuse({ effect: 'exempt', cause: 'on a controller that could not respond' });
+
+/** An exemption, and the true time from which it lets the 3 s count. */
+export interface Postponement {
+  readonly excuse: Excuse;
+  readonly until: Micros;
+}
+
+/** No heartbeat of a leader counts for longer, unless a link stays slow. */
+const MAX_VIEW_AGE: Micros = 3_000_000;
+
+/** Finds exemptions a to d for a row. Only the links of the observer and of recent leaders can explain its status. */
+export class Postponements {
+  private readonly world: Observation;
+  private readonly rows: StatusRows;
+  /** By node: the true time until which it has held a lease, or Infinity while it does. */
+  private readonly ledUntil = new Map<number, Micros>();
+  /** By both nodes: the true time until which their links were last held up. */
+  private readonly heldUntil: Micros[][];
+  /** By node: the true and local times at which it last stopped running, until it runs again. */
+  private readonly stalls = new Map<number, { readonly at: Micros; readonly clock: Micros }>();
+  /** By node: the true time at which it last woke up with a clock that had stood still. */
+  private readonly wokeAt: Micros[] = [];
+
+  constructor(world: Observation, rows: StatusRows) {
+    this.world = world;
+    this.rows = rows;
+    this.heldUntil = world.controllers.map(() => world.controllers.map(() => 0));
+    world.listen({
+      onResponses: (node) => this.readLease(node),
+      onStop: (node) => this.readLease(node),
+      onConditions: () => world.controllers.forEach((node) => this.readConditions(node)),
+    });
+  }
+
+  /** Returns the exemptions that may apply to a row. */
+  of({ observer, subject, expected }: StatusRow): readonly Postponement[] {
+    const { world } = this;
+    const { reachability } = this.rows;
+    const latest = (excuse: Excuse, times: readonly Micros[]): Postponement => ({
+      excuse,
+      until: Math.max(0, ...times),
+    });
+    const slowOf = (leader: number): Micros =>
+      Math.max(world.extendedUntil(leader, subject), world.extendedUntil(observer, leader));
+    const leaders = [...this.ledUntil]
+      .filter(
+        ([node, until]) => node !== observer && world.now <= Math.max(until, slowOf(node)) + MAX_VIEW_AGE,
+      )
+      .map(([node]) => node);
+    const sources = [observer, ...leaders];
+    // The observer's own slow link to a leader matters only if that leader's statuses last longer than usual.
+    const lasting = leaders.filter(
+      (node) => expected?.rule === 3 || world.connection(node, subject).condition === 'degraded',
+    );
+    const slow = latest(SLOW_LINK, [
+      ...sources.map((node) => world.extendedUntil(node, subject)),
+      ...lasting.map((node) => world.extendedUntil(observer, node)),
+    ]);
+    if (expected?.rule === 1) {
+      const relayed = leaders.map((node) =>
+        Math.min(reachability.provableUntil(node, subject), reachability.provableUntil(observer, node)),
+      );
+      const woken = sources.map((node) => this.wokeAt[node] ?? 0);
+      return [
+        latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]),
+        slow,
+        latest(SUSPENDED, woken),
+      ];
+    }
+    const ends = expected?.rule === 2 ? [subject] : [subject, observer];
+    const held = latest(
+      HELD_UP,
+      ends.flatMap((end) => sources.map((node) => this.heldUntil[end]?.[node] ?? 0)),
+    );
+    return expected?.rule === 2 ? [held] : [held, slow];
+  }
+
+  private readLease(node: number): void {
+    const { world, ledUntil } = this;
+    if (world.responses(node)?.holdsLease === true) ledUntil.set(node, Infinity);
+    else if (ledUntil.get(node) === Infinity) ledUntil.set(node, world.now);
+  }
+
+  private readConditions(node: number): void {
+    const { world, stalls } = this;
+    const held = this.heldUntil[node] ?? [];
+    for (const [peer, before] of held.entries()) {
+      const until = world.inTimeFrom(node, peer);
+      held[peer] = until > world.now ? until : Math.min(before, world.now);
+    }
+    const stall = stalls.get(node);
+    if (!runs(world, node)) {
+      if (stall === undefined) stalls.set(node, { at: world.now, clock: world.clock(node) });
+    } else if (stall !== undefined) {
+      stalls.delete(node);
+      // Drift loses far less than a quarter of the time.
+      if (world.clock(node) - stall.clock < 0.75 * (world.now - stall.at)) this.wokeAt[node] = world.now;
+    }
+  }
+}
