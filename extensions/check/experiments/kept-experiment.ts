@@ -8,6 +8,7 @@ import type { ExperimentData } from './proof.ts';
 import { runProbe } from './probes/run-probe.ts';
 import type { CheckFinding, ComparedOutcome, FindingKind } from './verdict/finding.ts';
 import { unmaskedExperiment } from './masked-experiment.ts';
+import { missingSecrets } from '../../../platform/secrets/secrets.ts';
 
 const property = (id: string, sentence: string): PropertyInfo => ({
   id,
@@ -39,7 +40,7 @@ const APPLIES = property(
  * ```
  *
  * @throws {TypeError} if `data` is not what this version of `check` writes
- * @throws {Error} if it names a secret that is not set
+ * @throws {Error} if its requests or data name a secret that is not set
  */
 export function experiment(system: DefinedSystem, data: object): DefinedSystem {
   if (!isDefinedSystem(system)) throw new TypeError('experiment: the first argument must be a system');
@@ -78,6 +79,8 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
       if (!(error instanceof LabError)) throw error;
       skipped = error.message;
     }
+    const read = Object.entries(variables).filter(([name]) => lab.tap.variablesRead.has(name));
+    skipped = missingSecrets(JSON.stringify(read)) ?? skipped;
     const [finding] = found;
     const node = lab.scheduler.program.kernel.self;
     proofs.set(experimentSystem, finding ?? null);

@@ -58,3 +58,10 @@ it('leaves out the dump of a Redis key that holds a secret, and of no other', ()
     '0:names': rowsOf('ann'),
   });
 });
+
+it('opens without a secret that is only among the variables of the tests', () => {
+  setSecret('first-secret-1');
+  const masked = maskedExperiment({ ...experimentWith(''), variables: { HOOK_SECRET: 'first-secret-1' } });
+  setSecret(undefined);
+  expect(unmaskedExperiment(masked)).toHaveProperty('variables', { HOOK_SECRET: '((secret:HOOK_SECRET))' });
+});

@@ -66,7 +66,8 @@ export function maskedExperiment(data: ExperimentData): unknown {
 }
 
 /**
- * Gives the markers in an experiment the current values of their secrets.
+ * Gives the markers in an experiment the current values of their secrets. Those in `variables` may stay, because
+ * tests load many that the service never reads.
  *
  * @throws {Error} with the names of the variables that are missing
  */
@@ -79,7 +80,8 @@ export function unmaskedExperiment(data: unknown): unknown {
       return secret === undefined ? marker : signatureOf(secret, form, header, body);
     }),
   );
-  const missing = missingSecrets(json);
+  const unmasked: unknown = JSON.parse(json);
+  const missing = missingSecrets(JSON.stringify({ ...(unmasked as object), variables: null }));
   if (missing !== null) throw new Error(`experiment: ${missing}`);
-  return JSON.parse(json);
+  return unmasked;
 }

@@ -161,7 +161,8 @@ export function createProgramProcess(
     const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
-    const added = own.project === undefined ? undefined : taps.get(kernel.out.nodes)?.variables;
+    const tap = own.project === undefined ? undefined : taps.get(kernel.out.nodes);
+    const added = tap?.variables;
     const program = new RunningProgram(
       kernel,
       files,
@@ -173,7 +174,12 @@ export function createProgramProcess(
           envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
         }),
         ...(added !== undefined && { env: { ...own.command?.env, ...invocation.env, ...added } }),
-        ...(inputs !== null && { onVariableRead: (name, value) => inputs.recordVariable(name, value) }),
+        ...(inputs !== null && {
+          onVariableRead(name, value) {
+            inputs.recordVariable(name, value);
+            tap?.variableRead?.(name);
+          },
+        }),
         file: own.file ?? invocation.file,
         pid: kernel.host.nextPid(kernel.self),
       },

@@ -10,6 +10,8 @@ import type { RunningProgram } from './running-program.ts';
 export interface Tap {
   /** Environment variables for the user's programs, which take precedence over the system's. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** Called when one of those programs reads a variable. */
+  variableRead?(name: string): void;
   /** Returns the callback to store for a timer that is being set. */
   timerSet(callback: () => void): () => void;
   sent(segment: Segment): void;

@@ -32,6 +32,8 @@ const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>>
 /** Follows the programs of a world: attributes their calls to requests, and puts a gate before each connection to a server. */
 export class TrafficTap implements SqliteTap<SqliteConnection> {
   variables: Readonly<Record<string, string>> = {};
+  /** The names of the variables that the service has read. */
+  readonly variablesRead = new Set<string>();
   readonly causes = new Causes();
   /** The hosts that requests have failed to find, by name and port. */
   readonly missingHosts = new Map<string, MissingHost>();
@@ -41,6 +43,10 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
   constructor(traffic: Traffic, sqliteOpened: TrafficTap['sqliteOpened']) {
     this.traffic = traffic;
     this.sqliteOpened = sqliteOpened;
+  }
+
+  variableRead(name: string): void {
+    this.variablesRead.add(name);
   }
 
   timerSet(callback: () => void): () => void {
