@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { withoutSecrets } from './secrets/secrets.ts';
 
 /**
  * The environment variables and files that a user's system has read besides its modules. It maps a
@@ -6,9 +7,13 @@ import { createHash } from 'node:crypto';
  */
 export type ExternalInputs = Readonly<Record<string, string>>;
 
-/** Returns the digest of an input's value. */
+/** Returns the digest of an input's value. It does not depend on the secrets in that value. */
 export function digestOf(value: unknown): string {
-  const bytes =
-    value instanceof Uint8Array || typeof value === 'string' ? value : String(JSON.stringify(value));
-  return createHash('sha256').update(bytes).digest('hex').slice(0, 8);
+  const bytes = Buffer.from(
+    value instanceof Uint8Array || typeof value === 'string' ? value : String(JSON.stringify(value)),
+  );
+  return createHash('sha256')
+    .update(withoutSecrets(bytes.toString('latin1')), 'latin1')
+    .digest('hex')
+    .slice(0, 8);
 }

@@ -62,7 +62,9 @@ it('leaks nothing in a passing run, whose many segments cut the secrets at rando
     [0, `explain ${RUN} --seed 2 --for 2s --report`],
     [0, `list properties ${RUN}`],
   ]);
-  expect(project.read('reports/out/shop-system-1/trace.jsonl')).toMatch(/\(\(secret:[^)]+:\d+-\d+\)\)/);
+  expect(project.read('reports/out/shop-system-1/trace.jsonl')).toMatch(/"withheld":\{"size":\d+\}/);
+  // These are the first bytes of gzip.
+  expect(project.read('reports/out/shop-system-1/trace.jsonl')).not.toContain('\\u001f\x8b');
   expect(project.leaks()).toEqual([]);
 });
 
@@ -182,6 +184,17 @@ it('leaks nothing in check, whose kept experiment survives a rotation', async ()
   expect(modeOf(project, recording)).toBe(0o600);
   project.rotate();
   await expectCodes(project, [[1, kept, 'VIOLATED  no-race']]);
+  // Of the variables that the tests have loaded, the experiment needs only those that the service reads.
+  const file = project.find(/^lockstep.experiments.race/);
+  const text = project.read(file);
+  for (const [name, expected] of [
+    ['UNUSED_KEY', 'VIOLATED  no-race'],
+    ['API_KEY', 'it needs the secret UNSET_KEY'],
+  ] as const) {
+    const changed = text.replace(/\}\);\n$/, `, variables: { ${name}: '((secret:UNSET_KEY))' } });`);
+    writeTree(project.folder, { [file]: changed });
+    await expectCodes(project, [[1, kept, expected]]);
+  }
   project.environment = {};
   await expectCodes(project, [[2, kept, 'it needs the secret SHOP_TOKEN']]);
 });

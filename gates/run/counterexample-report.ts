@@ -42,7 +42,7 @@ export function reportCounterexample<D, T extends ProcessTypes>(
   const files = { trace: joinPath(directory, 'trace.jsonl'), report: joinPath(directory, 'report.txt') };
   const { input, result } = found.best;
   const replay = commandOf(location, { LOCKSTEP_REPLAY: files.trace });
-  const trace = new TraceOutput(resolve(HERE, files.trace));
+  const trace = new TraceOutput(resolve(HERE, files.trace), reportOptions.vocabulary);
   let reported: ReportedRun;
   try {
     const writer = gateTrace(location, input, spec(input), trace.line);

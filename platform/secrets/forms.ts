@@ -61,6 +61,7 @@ export const FORMS: ReadonlyMap<string, (secret: string) => string> = new Map([
   ['sha256', (text) => createHash('sha256').update(text).digest('hex')],
   ['buffer', (text) => hex(text).replace(/..(?!$)/g, '$& ')],
   ['bytes', (text) => Buffer.from(text).join(',')],
+  ['list', (text) => Buffer.from(text).join(', ')],
   ['base64', (text) => base64(text, 0, 'base64')],
   ['base64+1', (text) => base64(text, 1, 'base64')],
   ['base64+2', (text) => base64(text, 2, 'base64')],

@@ -11,8 +11,12 @@ function endOfLiteral(json: string, start: number): number {
   return -1;
 }
 
-/** Changes the strings and keys in JSON or JSON Lines, and keeps all else as it is written. */
-export function mapJsonStrings(json: string, map: (text: string) => string): string {
+/** Changes the strings and keys in JSON or JSON Lines, and keeps all else as it is written, unless `mapRest` changes it. */
+export function mapJsonStrings(
+  json: string,
+  map: (text: string) => string,
+  mapRest = (rest: string): string => rest,
+): string {
   let mapped = '';
   let copied = 0;
   for (let start = json.indexOf(QUOTE); start >= 0;) {
@@ -21,11 +25,10 @@ export function mapJsonStrings(json: string, map: (text: string) => string): str
     const content = json.slice(start + 1, end);
     const text = content.includes('\\') ? (JSON.parse(`"${content}"`) as string) : content;
     const changed = map(text);
-    if (changed !== text) {
-      mapped += json.slice(copied, start) + JSON.stringify(changed);
-      copied = end + 1;
-    }
+    mapped +=
+      mapRest(json.slice(copied, start)) + (changed === text ? `"${content}"` : JSON.stringify(changed));
+    copied = end + 1;
     start = json.indexOf(QUOTE, end + 1);
   }
-  return mapped + json.slice(copied);
+  return mapped + mapRest(json.slice(copied));
 }

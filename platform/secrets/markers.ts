@@ -26,6 +26,10 @@ const AT_MARKERS = /(\(\((?:secret:[^()\s]+|base64(?:url)?:(?:[\w.%-]|\(\(secret
 const MIN_TEXT_LENGTH = 4;
 const MAX_NAME_LENGTH = 200;
 
+/** Fewer characters are too often a secret's by chance, and then their marker would disclose them. */
+const MIN_BEGINNING = 3;
+const SHORT_BEFORE_ELLIPSIS = /(?<!\w)[^…]{3,5}(?=…)/g;
+
 const ALPHABETS = { base64: /[A-Za-z\d+/]/, base64url: /[\w-]/ } as const;
 type Alphabet = keyof typeof ALPHABETS;
 
@@ -62,6 +66,11 @@ export class Masker {
   /** Returns a text without secrets. Markers that it already has stay as they are. */
   mask(text: string, cuts: Cuts): string {
     if (this.isEmpty || text.length < MIN_TEXT_LENGTH) return text;
+    const masked = this.maskFound(text, cuts);
+    return cuts === 'edges' ? this.withoutBeginnings(masked) : masked;
+  }
+
+  private maskFound(text: string, cuts: Cuts): string {
     const signed = this.withoutSignatures(text);
     if (!signed.includes(MARKER_START)) return this.maskPiece(signed, cuts);
     const pieces = signed.split(AT_MARKERS);
@@ -109,6 +118,21 @@ export class Masker {
       at = end;
     }
     return masked + text.slice(at);
+  }
+
+  /** Replaces the first characters of a secret, if a word that is too short for the finder ends at an ellipsis. */
+  private withoutBeginnings(text: string): string {
+    if (!text.includes('…')) return text;
+    return mapPieces(text, (piece) =>
+      piece.replace(SHORT_BEFORE_ELLIPSIS, (word) => {
+        for (let at = 0; at <= word.length - MIN_BEGINNING; at += 1) {
+          const secret = this.secrets.find(({ value }) => value.startsWith(word.slice(at)));
+          if (secret !== undefined && (at === 0 || /\W/.test(word.charAt(at - 1))))
+            return `${word.slice(0, at)}${MARKER_START}${secret.name}:0-${word.length - at}))`;
+        }
+        return word;
+      }),
+    );
   }
 
   /**
@@ -184,6 +208,11 @@ export function unmask(text: string, valueOf: (name: string) => string | undefin
     return bytes.includes(MARKER_START) ? marker : Buffer.from(bytes, 'latin1').toString(alphabet);
   });
   return withSignatures(withValues(decoded));
+}
+
+/** Makes all markers alike, because machines may know one secret under different names. */
+export function withoutNames(text: string): string {
+  return text.replace(MARKERS, '((secret))');
 }
 
 /** Returns the variables that the markers in a text name. */

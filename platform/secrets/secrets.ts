@@ -1,6 +1,7 @@
+import { listOrText, maskLists, maskedList, withLists, withMaskedArrays } from './byte-lists.ts';
 import { mapJsonStrings } from './json-strings.ts';
 import { KnownSecrets } from './known-secrets.ts';
-import { MARKER_START, unmask, variablesNamedIn } from './markers.ts';
+import { MARKER_START, unmask, variablesNamedIn, withoutNames } from './markers.ts';
 import { mapYamlStrings } from './yaml-strings.ts';
 
 /** The secrets of this thread. They belong to the process, as its terminal and its environment do. */
@@ -26,9 +27,10 @@ export function maskInput(text: string): string {
   return knownSecrets().masker.mask(text, 'ellipses');
 }
 
-/** Replaces the secrets in the strings of JSON or JSON Lines. */
+/** Replaces the secrets in the strings and byte lists of JSON or JSON Lines. */
 export function maskJson(json: string, mask = maskText): string {
-  return knownSecrets().masker.isEmpty ? json : mapJsonStrings(json, mask);
+  if (knownSecrets().masker.isEmpty) return json;
+  return withMaskedArrays(mapJsonStrings(json, mask, (rest) => maskLists(rest, maskInput)));
 }
 
 /** Replaces the secrets in the strings of a value that JSON can hold. */
@@ -40,7 +42,12 @@ export function maskData(data: unknown): unknown {
 export function maskYaml(yaml: string): string {
   if (knownSecrets().masker.isEmpty) return yaml;
   // The second pass is for comments.
-  return maskInput(mapYamlStrings(yaml, maskInput));
+  return maskInput(mapYamlStrings(yaml, maskInput, (numbers) => maskedList(numbers, maskInput)));
+}
+
+/** Removes the secrets from a text whose digest is stored, because a digest confirms the guess of a weak password. */
+export function withoutSecrets(text: string): string {
+  return withoutNames(maskInput(text));
 }
 
 /** Replaces the secrets in an error that a test runner will print, and in its causes. Returns the same error. */
@@ -66,14 +73,15 @@ export function unmaskText(text: string): string {
 
 /** Applies {@link unmaskText} to the strings of JSON or JSON Lines. */
 export function unmaskJson(json: string): string {
-  return json.includes(MARKER_START) ? mapJsonStrings(json, unmaskText) : json;
+  return json.includes(MARKER_START) ? withLists(mapJsonStrings(json, unmaskText)) : json;
 }
 
 /** Applies {@link unmaskText} to the strings and keys of arrays and plain objects, and to the content of maps and sets. */
 export function unmaskData<T>(data: T): T {
   const entries = (all: Iterable<readonly [unknown, unknown]>): (readonly [string, unknown])[] =>
     Array.from(all, ([key, value]) => [unmaskData(key) as string, unmaskData(value)]);
-  if (typeof data === 'string') return unmaskText(data) as T;
+  if (typeof data === 'string')
+    return (data.includes(MARKER_START) ? listOrText(unmaskText(data)) : data) as T;
   if (Array.isArray(data)) return data.map(unmaskData) as T;
   if (data instanceof Set) return new Set(Array.from(data, unmaskData)) as T;
   if (data instanceof Map) return new Map(entries(data)) as T;
@@ -90,7 +98,7 @@ export function unmaskYaml(yaml: string): { readonly text: string; readonly miss
     values.push(unmaskText(value));
     return values.at(-1) ?? value;
   });
-  return { text, missing: missingSecrets(values.join('\n')) };
+  return { text: withLists(text), missing: missingSecrets(values.join('\n')) };
 }
 
 /** Says which of these variables are not set. Returns null if all are. */

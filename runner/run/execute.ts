@@ -320,7 +320,11 @@ async function tracedRun(
   before?: RunResult,
 ): Promise<TracedRun> {
   const path = fileOf(prepared, execution, 'trace.jsonl');
-  const file = new TraceOutput(resolve(execution.host.directory, path), prepared.system.kind !== 'built-in');
+  const file = new TraceOutput(
+    resolve(execution.host.directory, path),
+    prepared.vocabulary,
+    prepared.system.kind !== 'built-in',
+  );
   try {
     const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
     const onEvent = (event: TraceEvent): void => {

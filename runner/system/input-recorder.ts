@@ -4,6 +4,7 @@ import { relativePath } from '../../reports/paths.ts';
 import { currentDigest, INPUT_KINDS, UNREADABLE, variableOf } from './input-values.ts';
 import type { ExternalInputs } from '../../platform/external-inputs.ts';
 import { digestOf } from '../../platform/external-inputs.ts';
+import { knownSecrets } from '../../platform/secrets/secrets.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
@@ -172,6 +173,8 @@ export class InputRecorder {
   private record(name: string, value: unknown, isWritten: () => boolean): void {
     if (this.digests.has(name)) return;
     const isInput = !isWritten() && this.isOwnCode(new Error(name));
+    // The system may just have loaded a secret.
+    if (isInput) knownSecrets().readEnvironment();
     // The digest must not depend on the options of the read, such as an encoding, or `current` could not repeat it.
     this.digests.set(name, isInput ? (currentDigest(name, this.directory) ?? digestOf(value)) : null);
   }

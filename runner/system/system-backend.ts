@@ -26,6 +26,7 @@ import { fixRuns } from '../fix/fix-runs.ts';
 import { checkedOf, propertyChoice, selectedOf } from './checked-properties.ts';
 import { systemShrinking } from './system-shrinking.ts';
 import { runPreferringPromises } from './prefer-promises.ts';
+import { withoutSecrets } from '../../platform/secrets/secrets.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
@@ -171,7 +172,7 @@ export function openSystem(
   const opened = (inputOf: typeof statedInput, differences: Partial<RunRecipe> = {}): OpenScenario => ({
     name,
     ...substituteOf(named),
-    digest: createHash('sha256').update(content).digest('hex').slice(0, 16),
+    digest: createHash('sha256').update(withoutSecrets(content)).digest('hex').slice(0, 16),
     ...(loaded.programSupport !== null && { hasInputs: true }),
     inputs: () => ({ ...loaded.inputs?.(), ...loaded.programSupport?.inputsOf(loaded.system) }),
     currentInputs: (names) => ({

@@ -37,6 +37,7 @@ const PIECES = Object.entries(CANARIES).flatMap(([name, value]) => {
     ...texts.flatMap((text) => piecesOf(text, PIECE)),
     ...shifted.flatMap((text) => piecesOf(text, 1.4 * PIECE)),
     ...piecesOf(Buffer.from(value).toString('hex'), 2 * PIECE),
+    ...[',', ', '].flatMap((comma) => piecesOf(Buffer.from(value).join(comma), 5 * PIECE)),
   ].map((piece) => ({ name, piece }));
 });
 

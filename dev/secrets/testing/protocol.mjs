@@ -9,6 +9,7 @@ const server = {
   step(logins, input, _now, out) {
     if (input.kind !== 'request') return logins;
     out.note(`a login with a long text before its token, which is cut: ${token}`);
+    out.note({ kind: 'bytes', typed: new TextEncoder().encode(token), buffer: Buffer.from(token) });
     out.respond(input.id, input.body);
     return process.env.STOCK === undefined ? [...logins, input.body] : [input.body];
   },
@@ -16,7 +17,7 @@ const server = {
 
 export default defineSystem({
   nodes: { server },
-  requests: { server: [{ token }] },
+  requests: { server: [{ token, bytes: [...Buffer.from(token)] }] },
   faults: 'none',
   duration: '2s',
   knownBugs: 'bugs',

@@ -1,6 +1,7 @@
 // A shop that is careless with its secrets: it logs, stores, sends and returns them.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { gzipSync } from 'node:zlib';
 
 const { API_KEY, MAIL_PASSWORD, SEARCH_URL } = process.env;
 const signingKey = readFileSync('signing.pem');
@@ -16,6 +17,11 @@ createServer(async (request, response) => {
     method: 'POST',
     headers: { authorization: `Basic ${Buffer.from(`shop:${MAIL_PASSWORD}`).toString('base64')}` },
     body: JSON.stringify({ key: API_KEY, password: MAIL_PASSWORD, search: SEARCH_URL, token }),
+  }).catch(() => {});
+  await fetch('http://mail/messages', {
+    method: 'POST',
+    headers: { 'content-encoding': 'gzip' },
+    body: gzipSync(API_KEY.repeat(3)),
   }).catch(() => {});
   stock -= 1;
   response.end(JSON.stringify({ stock, token, key: API_KEY, password: MAIL_PASSWORD, search: SEARCH_URL }));

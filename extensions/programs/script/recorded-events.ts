@@ -3,6 +3,8 @@ import { dirname } from 'node:path';
 import { TRACE_SCHEMA, TraceWriter } from '../../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../../sim/index.ts';
 import { maskJson } from '../../../platform/secrets/secrets.ts';
+import { ByteWithholder } from '../../../platform/secrets/byte-withholder.ts';
+import { programLabels } from '../runtime/labels/labels.ts';
 
 /** The number of most recent events that are kept, which is enough to explain a run. */
 const MAX_EVENTS = 100_000;
@@ -37,7 +39,8 @@ export class RecordedEvents implements TraceSink {
       configuration: { system: 'script', place },
       codeDigest: 'unbundled',
     } as const;
-    const writer = new TraceWriter(header, (line) => lines.push(maskJson(line)));
+    const bytes = new ByteWithholder((packet) => programLabels.message?.(packet));
+    const writer = new TraceWriter(header, (line) => lines.push(maskJson(bytes.line(line))));
     for (const event of this.events) writer.event(event);
     writer.finish(result);
     mkdirSync(dirname(file), { recursive: true });

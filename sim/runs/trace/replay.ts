@@ -7,6 +7,7 @@ import type { Trace, TraceFooter, TraceHeader } from './trace-format.ts';
 import { toPortable } from '../../primitives/values/portable-json.ts';
 import { traceLine } from '../../primitives/values/trace-line.ts';
 import type { Violation } from '../../checks/property/violation.ts';
+import { withheldLike } from './withheld-bytes.ts';
 
 /** The first difference between a replay and its trace. */
 export interface Divergence {
@@ -97,11 +98,10 @@ class TraceComparison {
     this.next += 1;
     if (recorded === undefined) {
       this.divergence = { line, expected: 'the end of the run', seen: traceLine(record) };
-    } else if (
-      traceLine(recorded) !== traceLine(record) &&
-      traceLine(comparableFields(recorded)) !== traceLine(comparableFields(record))
-    ) {
-      this.divergence = { line, expected: traceLine(recorded), seen: traceLine(record) };
+    } else if (traceLine(recorded) !== traceLine(record)) {
+      const seen = withheldLike(record, recorded);
+      if (traceLine(comparableFields(recorded)) !== traceLine(comparableFields(seen)))
+        this.divergence = { line, expected: traceLine(recorded), seen: traceLine(seen) };
     }
   }
 

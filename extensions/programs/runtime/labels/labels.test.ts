@@ -105,3 +105,17 @@ it('joins the contiguous segments of one sender', () => {
     [data(''), ...others, data('abc'), data('e', { at: 4 })],
   );
 });
+
+it('describes a packet whose bytes a trace has withheld by the stored text', () => {
+  const packet = { kind: 'data', connection: 'ann:1', data: '', withheld: { size: 9, text: '200 OK …' } };
+  expect(programLabels.message?.(packet)).toBe('200 OK …');
+  expect(programLabels.isRoutine?.(packet)).toBe(false);
+  expect(programLabels.isAnswer?.(packet)).toBe(true);
+});
+
+it('unmasks a long WebSocket message, so that a secret in it can be found', () => {
+  const data = `\x81\xfe\0\x80\x01\x01\x01\x01${'c'.repeat(128)}`;
+  expect(programLabels.message?.({ kind: 'data', connection: 'ann:1', data })).toBe(
+    `a WebSocket message "${'b'.repeat(80)}…"`,
+  );
+});

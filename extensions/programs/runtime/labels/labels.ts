@@ -36,6 +36,7 @@ import type { LogNote } from './log-lines.ts';
 import { formatSender, withSenderOf } from './sending-lines.ts';
 import { shorten, shortenContent } from './short-text.ts';
 import type { IgnoredNote } from '../../node/unsupported/unsupported.ts';
+import type { WithheldBytes } from '../../../../sim/runs/trace/withheld-bytes.ts';
 
 const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
   syn: 'a connection request',
@@ -53,6 +54,8 @@ export const programLabels: ReportFormatters = {
       const formatted = formatResponse(payload) ?? formatRequest(payload);
       return formatted === undefined ? undefined : shorten(formatted);
     }
+    const withheld = withheldTextOf(payload);
+    if (withheld !== undefined) return withheld;
     if (payload.kind === 'datagram') return `a datagram ${quote(payload.data)}`;
     if (payload.kind !== 'data') return SEGMENTS[payload.kind];
     const { data, request, to } = payload;
@@ -65,12 +68,14 @@ export const programLabels: ReportFormatters = {
   isRoutine(payload: unknown) {
     if (isSegment(payload))
       return payload.kind === 'data'
-        ? payload.data === ''
+        ? payload.data === '' && withheldTextOf(payload) === undefined
         : payload.kind !== 'rst' && payload.kind !== 'datagram';
     return isPassedCheck(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
   },
   isAnswer: (payload: unknown) =>
-    isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
+    isSegment(payload) &&
+    payload.kind === 'data' &&
+    (payload.data.startsWith('HTTP/1.') || /^\d{3} (?!bytes)/.test(withheldTextOf(payload) ?? '')),
   isFault: isServiceFault,
   isLoss: (note: { kind?: string } | null) => note?.kind === 'lost' || note?.kind === 'fsync-failed',
   isStorage: (note: { kind?: string } | null) => note?.kind === 'fsync' || note?.kind === 'fsync-done',
@@ -167,6 +172,11 @@ export const programLabels: ReportFormatters = {
   },
 };
 
+/** The description that a stored trace has in place of a packet's bytes. */
+function withheldTextOf(packet: Segment): string | undefined {
+  return (packet as { readonly withheld?: WithheldBytes }).withheld?.text;
+}
+
 /** Whether a note records that an assertion or a database invariant holds. */
 function isPassedCheck(note: unknown): boolean {
   const { kind, holds, broken } = (note ?? {}) as {
@@ -245,16 +255,18 @@ function readableParts(data: string): string {
     .replace(/…+/g, '…');
 }
 
-/** The text of a short WebSocket message that has arrived in one piece; null for anything else. */
+/** The text of a WebSocket message that has arrived in one piece; null for anything else. */
 function textOfFrame(bytes: Buffer): string | null {
   const [first = 0, second = 0] = bytes;
   const isMasked = second >= 128;
-  const length = second % 128;
-  const start = isMasked ? 6 : 2;
-  if (first !== 0x81 || length > 125 || bytes.length !== start + length) return null;
+  const isLong = second % 128 === 126 && bytes.length >= 4;
+  const length = isLong ? bytes.readUInt16BE(2) : second % 128;
+  const key = isLong ? 4 : 2;
+  const start = isMasked ? key + 4 : key;
+  if (first !== 0x81 || second % 128 === 127 || bytes.length !== start + length) return null;
   const content = bytes.subarray(start);
   return Buffer.from(
-    isMasked ? content.map((byte, at) => byte ^ (bytes[2 + (at % 4)] ?? 0)) : content,
+    isMasked ? content.map((byte, at) => byte ^ (bytes[key + (at % 4)] ?? 0)) : content,
   ).toString();
 }
 

@@ -1,0 +1,80 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
+import type { Json } from '../../sim/primitives/values/portable-json.ts';
+import { digestOf } from '../external-inputs.ts';
+import {
+  maskJson,
+  maskText,
+  maskYaml,
+  unmaskData,
+  unmaskJson,
+  unmaskText,
+  unmaskYaml,
+  useSecretsOf,
+} from './secrets.ts';
+
+const [FIRST, SECOND] = ['Zq7x-K2m', 'another-Pw9é'];
+
+function setSecret(value: string): void {
+  vi.stubEnv('SHOP_TOKEN', value);
+  useSecretsOf(import.meta.dirname);
+}
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  useSecretsOf(process.cwd());
+});
+
+const bytesOf = (secret: string) => [1, ...Buffer.from(secret), 2];
+
+it('replaces a secret in the byte arrays of a trace, and gives a rotated one back', () => {
+  const dataOf = (secret: string) => ({
+    list: bytesOf(secret),
+    typed: Uint8Array.from(bytesOf(secret)),
+    other: [1, 2, 3, 4, 5, 6],
+  });
+  setSecret(FIRST);
+  const masked = maskJson(JSON.stringify(toPortable(dataOf(FIRST))));
+  expect(masked).not.toContain('90,113');
+  setSecret(SECOND);
+  expect(unmaskData(fromPortable(JSON.parse(masked) as Json))).toEqual(dataOf(SECOND));
+  expect(fromPortable(JSON.parse(unmaskJson(masked)) as Json)).toEqual(dataOf(SECOND));
+});
+
+it.each([{ collectionStyle: 'flow' }, { indentSeq: true }, { indentSeq: false }] as const)(
+  'does so in the lists of a scenario: %o',
+  (style) => {
+    const dataOf = (secret: string) => ({
+      requests: [{ key: bytesOf(secret), n: [7] }, bytesOf(secret)],
+      seed: 1,
+    });
+    setSecret(FIRST);
+    const masked = maskYaml(stringify(dataOf(FIRST), style));
+    expect(masked).not.toContain('113');
+    setSecret(SECOND);
+    expect(parse(unmaskYaml(masked).text)).toEqual(dataOf(SECOND));
+  },
+);
+
+it('leaves at most two characters of a secret before an ellipsis', () => {
+  setSecret(FIRST);
+  for (let length = 3; length < FIRST.length; length += 1) {
+    const text = `GET /?a=${FIRST.slice(0, length)}… to shop`;
+    expect(maskText(text)).toBe(`GET /?a=((secret:SHOP_TOKEN:0-${length}))… to shop`);
+    expect(unmaskText(maskText(text))).toBe(text);
+  }
+  expect(maskText('an oZq7…')).toBe('an oZq7…');
+});
+
+it.each([(text: string) => text, (text: string) => Buffer.from(text)])(
+  'gives an input a digest that depends on all but its secrets (%#)',
+  (convert) => {
+    const digest = (secret: string, host: string) => {
+      setSecret(secret);
+      return digestOf(convert(`postgres://app:${secret}@${host}/shop`));
+    };
+    expect(digest(FIRST, 'db')).toBe(digest(SECOND, 'db'));
+    expect(digest(FIRST, 'db')).not.toBe(digest(FIRST, 'replica'));
+  },
+);
