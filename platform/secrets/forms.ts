@@ -62,6 +62,8 @@ export const FORMS: ReadonlyMap<string, (secret: string) => string> = new Map([
   ['buffer', (text) => hex(text).replace(/..(?!$)/g, '$& ')],
   ['bytes', (text) => Buffer.from(text).join(',')],
   ['list', (text) => Buffer.from(text).join(', ')],
+  // Like `JSON.stringify` for a `Uint8Array`.
+  ['indexed', (text) => JSON.stringify(new TextEncoder().encode(text)).slice(1, -1)],
   ['base64', (text) => base64(text, 0, 'base64')],
   ['base64+1', (text) => base64(text, 1, 'base64')],
   ['base64+2', (text) => base64(text, 2, 'base64')],

@@ -29,6 +29,7 @@ const ENCODINGS: Record<string, (secret: string) => string> = {
   'the bytes of a TCP segment': (secret: string) => Buffer.from(secret).toString('latin1'),
   bytea: (secret: string) => `\\x${Buffer.from(secret).toString('hex')}`,
   'an inspected Buffer': (secret: string) => inspect(Buffer.from(secret)),
+  'a Uint8Array in JSON': (secret: string) => JSON.stringify(new TextEncoder().encode(secret)),
   'a Buffer in JSON': (secret: string) => JSON.stringify(Buffer.from(secret)),
   ...Object.fromEntries(
     ['', 'a:', 'an:', 'ann:'].flatMap((user) =>

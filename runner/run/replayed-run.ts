@@ -4,6 +4,7 @@ import type { ReplayOutcome } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
+import { ByteWithholder } from '../../platform/secrets/byte-withholder.ts';
 
 /** Repeats the run that a trace's header describes, and compares each event with its line. */
 export async function replayAgainstTrace<T extends ProcessTypes>(
@@ -19,7 +20,11 @@ export async function replayAgainstTrace<T extends ProcessTypes>(
   const { divergence, result } = finish();
   if (divergence === null) return { divergence, result };
   const event = (divergence.line < 2 ? null : trace.events.at(divergence.line - 2)?.n) ?? null;
-  return { divergence: { ...divergence, event }, result };
+  // The event is printed, and may have packets where the recorded one has none.
+  const seen = divergence.seen.startsWith('{')
+    ? new ByteWithholder(() => undefined).line(divergence.seen)
+    : divergence.seen;
+  return { divergence: { ...divergence, seen, event }, result };
 }
 
 /** Rejects a trace whose header was edited, before anything is built from it. */
