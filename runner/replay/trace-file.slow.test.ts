@@ -250,11 +250,16 @@ describe('a file that is not a trace gives exit code 2, a position and a reason'
     ],
     ['a header without a plan', '{"schema":1,"lockstep":"0.1.0","scenario":"x","seed":1,"codeDigest":"x"}\n'],
     ['a byte order mark and nothing', '\ufeff'],
-    ['binary data', Uint8Array.from({ length: 300 }, (_, i) => (i * 37) % 256)],
   ])('for %s', async (_, content) => {
     expect(await run('replay', file('x.jsonl', content))).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: x\.jsonl:\d+:\d+: found .*, expected .*\n$/);
     expect(sandbox.stderr).not.toContain('    at ');
+  });
+
+  it('for binary data', async () => {
+    const content = Uint8Array.from({ length: 300 }, (_, i) => (i * 37) % 256);
+    expect(await run('replay', file('x.jsonl', content))).toBe(2);
+    expect(sandbox.stderr).toMatch(/^error: x\.jsonl: cannot read the trace: line 1 has a NUL byte.*\n$/);
   });
 
   it('for a missing file', async () => {
