@@ -1,4 +1,4 @@
-import { isLeader } from '../../../../core/raft/index.ts';
+import { isLeader, termAt } from '../../../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../../sim/index.ts';
 import type { HealthNotice } from '../../health/health-notice.ts';
@@ -219,11 +219,15 @@ export class OutcomeCheck {
   }
 
   /** Must be called whenever the member's whole state is durable. */
-  onDurable({ replica, durable }: RaftState<MachineTypes>): void {
+  onDurable(raft: RaftState<MachineTypes>): void {
+    const { replica, durable } = raft;
     const next = this.port.keyAfter(replica.applied, replica.machine);
     const { record } = this.failures;
     this.readLog();
     this.entries.forgetBefore(next);
+    // This must not wait for the first new batch, which may come from another leader.
+    if (isLeader(raft) && this.suspension === null && termAt(durable.log, replica.applied) === durable.term)
+      this.forgetFrom(next);
     record.advance(next);
     this.durable = record.to;
     // A leader's snapshot has taken the member past the batch.
