@@ -1,3 +1,4 @@
+import { EventEmitter } from 'node:events';
 import { Server as HttpServer } from 'node:http';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { Server as HttpsServer } from 'node:https';
@@ -9,6 +10,7 @@ import type { RequestContext } from './context.ts';
 import { dispatchIn, intercepted, takeHeader } from './copy-server.ts';
 import type { Application, CopyServer, Dispatch } from './copy-server.ts';
 import type { UndoneCollections } from './effects/undone-collections.ts';
+import type { UndoneRecords } from './effects/undone-records.ts';
 import { markEndHooks } from './end-hooks.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
@@ -39,6 +41,7 @@ export class Requests {
     readonly copies: CopyServer;
     readonly work: PendingWork;
     readonly collections: UndoneCollections;
+    readonly records: UndoneRecords;
   } | null;
   readonly routes = new RegisteredRoutes();
   /** The id of the last request whose response has been held. */
@@ -112,6 +115,7 @@ export class Requests {
         const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(onStream)));
         response.once('close', () => resolve(null));
         response.once('finish', () => {
+          this.experiments?.records.addHandlers(handlersOf(request, socket));
           resolve({
             request: sent(),
             status: response.statusCode,
@@ -172,6 +176,16 @@ export function collectRequest(request: IncomingMessage): () => Exchange['reques
     return push(...args);
   });
   return () => ({ method, path, headers, body: Buffer.concat(received).toString('latin1') });
+}
+
+/** Returns the functions of a request's route in Express, and the listeners of its server. */
+function handlersOf(request: IncomingMessage, socket: unknown): readonly unknown[] {
+  const layers: unknown = (request as { route?: { stack?: unknown } }).route?.stack;
+  const server: unknown = Reflect.get(Object(socket) as object, 'server');
+  return [
+    ...(Array.isArray(layers) ? layers.map((layer: { handle?: unknown }) => layer.handle) : []),
+    ...(server instanceof EventEmitter ? server.listeners('request') : []),
+  ];
 }
 
 function definedHeaders(headers: IncomingHttpHeaders = {}): Exchange['request']['headers'] {

@@ -53,7 +53,7 @@ export function start(settings: AgentSettings): void {
         work.start();
       }
       isolation.begin();
-      memory.beginExperiments();
+      memory.beginExperiments(isolation.runsOtherTests());
     },
     async resume(role) {
       if (role === 'service') {
@@ -107,13 +107,13 @@ export function start(settings: AgentSettings): void {
       },
       end: (ended) => hub.call('end', ended),
     },
-    { copies, work, collections: memory.collections },
+    { copies, work, collections: memory.collections, records: memory.records },
   );
   const files = new Files(agent);
   const native = new NativeClients(agent);
 
   // The clock looks at the direct caller of a timer function, so its patch must be the outer one.
-  memory.install();
+  memory.install(() => void hub.call('withheld', 'timeouts'));
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
   for (const part of [
     files,

@@ -168,3 +168,19 @@ it.each([
     expect(result).toMatchObject({ partlyChecked: gaps.map((reason: unknown) => ({ reason })) });
   },
 );
+
+it("lets a later request save a cache with only the tests' own entries", async () => {
+  const directory = shopProject(
+    `const cache = { visits: 0 };
+    routes['/visit'] = async () => {
+      await query('update counters set value = value + 1');
+      cache.visits += 1;
+      require('node:fs').writeFileSync('cache.json', JSON.stringify(cache));
+      return [200, {}];
+    };
+    await withShop(async (post) => [await post('/visit'), await post('/visit')]);`,
+  );
+  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  expect(result.experiments).toBeGreaterThan(0);
+  expect(readFileSync(join(directory, 'cache.json'), 'utf8')).toBe('{"visits":2}');
+});

@@ -3,7 +3,7 @@ import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import type { Files } from './files.ts';
-import { isPlain } from './tallies.ts';
+import { isPlain } from './undone-records.ts';
 
 /** These packages only compute, talk to a database that is redirected, or build the code before it runs. */
 const WRITES_NO_FILES =

@@ -14,6 +14,8 @@ const TEST_FILE = /(?:^|[/._-])(?:tests?|specs?|e2e)(?:[._-][^/]*)?$|\/(?:tests?
 /** The timers that the user's code sets for one function. */
 interface Job {
   readonly file: string;
+  /** The callback of its latest timer. */
+  callback?: unknown;
   /** Its timers that may still be set, with their delays in milliseconds. That of a request's timeout is infinite, because it is postponed. */
   readonly timers: Map<object, number>;
   /** Whether one of them was pending at the end of some experiments. */
@@ -60,10 +62,22 @@ export class BackgroundTimers {
     );
   }
 
-  install(): void {
-    for (const owner of [timers, globalThis])
+  get callbacks(): readonly unknown[] {
+    return [...this.jobs.values()].map(({ callback }) => callback);
+  }
+
+  /** `onCancelled` is called when a copy clears a timeout of the tests, as it does to put off a save. */
+  install(onCancelled: () => void): void {
+    for (const owner of [timers, globalThis]) {
+      patch(owner, 'clearTimeout', (_self, args, clear) => {
+        const timer = args[0] as object;
+        const isOfTests = (job: Job): boolean => job.timers.has(timer) && isSet(timer);
+        if (contexts.getStore()?.isCopy === true && [...this.jobs.values()].some(isOfTests)) onCancelled();
+        return clear(...args);
+      });
       for (const name of ['setInterval', 'setTimeout'])
         patch(owner, name, (_self, args, set) => this.set(name === 'setInterval', args, set));
+    }
   }
 
   /** Records that the running code has sent something to a database. */
@@ -93,11 +107,13 @@ export class BackgroundTimers {
     const context = contexts.getStore();
     const [file = ''] = typeof callback === 'function' ? callerFiles(CALLER_FRAMES) : [];
     if (!isUserFile(file) || (!isInterval && TEST_FILE.test(file))) return set(callback, delay, ...rest);
-    const job = this.jobOf(file, String(givenCallbacks.get(callback as object) ?? callback));
+    const given = givenCallbacks.get(callback as object) ?? callback;
+    const job = this.jobOf(file, String(given));
     if (context?.isCopy === true) {
       job.isSafe ||= !isInterval;
       return set(callback, delay, ...rest);
     }
+    job.callback = given;
     const run = (): unknown => Reflect.apply(callback as AnyFunction, timer, rest);
     const timer = set(() => {
       if (isInterval && this.isExperimenting && Number(delay) >= MIN_DEADLINE_MS) return;

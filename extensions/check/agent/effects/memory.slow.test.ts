@@ -63,9 +63,14 @@ describe.each([
 
 describe.each([
   [
-    'an object',
+    'an object that is replaced',
     'queue.js',
-    queueModule('let queue = {}', 'queue[id] = 1', 'Object.keys([queue, (queue = {})][0])', TIMER),
+    queueModule(
+      'let queue = {}',
+      'queue = { ...queue, [id]: 1 }',
+      'Object.keys([queue, (queue = {})][0])',
+      TIMER,
+    ),
   ],
   [
     'a string',
@@ -175,6 +180,84 @@ describe('a timeout that a request sets', () => {
   it('is withheld if the copies rely on it', async () => {
     const { port, count } = await provider();
     await order(tests, './shared.js', port);
+    await expect
+      .poll(() => tests.reports, { timeout: 10_000 })
+      .toContain(`withheld requests to 127.0.0.1:${port}`);
+    expect(count('pay ')).toBe(0);
+  });
+});
+
+describe.each([
+  ['a total in an object', 'const usage = { calls: 0 }', 'usage.calls += 1', 'usage', '{"calls":1}'],
+  ['the flags in an object', 'const due = {}', 'due[id] = true', 'due', '{"own":true}'],
+  [
+    'an array that a flush has replaced',
+    'const batch = { ids: [] }',
+    "if (id === 'copy2') batch.ids.push(id); else batch.ids = [id]",
+    'batch',
+    '{"ids":["own"]}',
+  ],
+  ['the keys of an object', 'const cache = {}', 'cache[id] = { id }', 'cache', '{"own":{"id":"own"}}'],
+  [
+    'a removed key and a number that has fallen',
+    'const stock = { left: 5, copy2: "lamp" }',
+    'stock.left -= 1; delete stock[id]',
+    'stock',
+    '{"left":4,"copy2":"lamp"}',
+  ],
+  [
+    "an instance of the user's class, behind a function",
+    'class Meter { last = { id: "" } } const meter = new Meter(), read = () => meter',
+    'meter.last = { id }',
+    'read()',
+    '{"last":{"id":"own"}}',
+  ],
+])('%s', (_name, state, add, read, expected) => {
+  const source = `${state}; module.exports = { add(id) { ${add} }, start(port) {
+    process.once('SIGHUP', () => fetch('http://127.0.0.1:' + port, { method: 'POST', body: JSON.stringify(${read}) })); } };`;
+  const tests = new AgentProcess({ files: { 'usage.js': source } });
+
+  it('is sent at the shutdown as the tests have left it', async () => {
+    const { port, count } = await provider();
+    await order(tests, './usage.js', port);
+    tests.child.kill('SIGHUP');
+    await expect.poll(() => count(expected), { timeout: 10_000 }).toBe(1);
+  });
+});
+
+describe('records', () => {
+  const files = {
+    'total.js': `let total = 0; module.exports = { add() { total += 1; }, start(port) {
+      process.once('SIGHUP', () => fetch('http://127.0.0.1:' + port, { method: 'POST', body: 'pay ' + total }).catch(() => {})); } };`,
+    'job.js': `const job = { status: 'running' }; let finish; process.on('exit', () => job);
+      module.exports = { start() {}, read: () => job, add(id) {
+        if (id === 'own') new Promise((resolve) => (finish = resolve)).then(() => Object.assign(job, { status: 'done', size: 1 }));
+        else finish(); } };`,
+    'pool.js': `class Pool extends require('node:events') { opened = 0 } const pool = new Pool(); process.on('exit', () => pool);
+      module.exports = { start() {}, add() { pool.opened += 1; }, read: () => pool.opened };`,
+    'debounced.js': `let timer; module.exports = { start() {}, add() { clearTimeout(timer); timer = setTimeout(() => {}, 5000); } };`,
+  };
+  const tests = new AgentProcess({ files });
+
+  it('keep the result of a job of the tests that ends during experiments', async () => {
+    await order(tests, './job.js', 0);
+    expect(await tests.run(call, './job.js', 'read')).toEqual({ status: 'done', size: 1 });
+  });
+
+  it("do not include an instance of a package's class", async () => {
+    await order(tests, './pool.js', 0);
+    expect(await tests.run(call, './pool.js', 'read')).toBe(3);
+  });
+
+  it('are reported as held back if a copy cancels the timeout that would have saved them', async () => {
+    await order(tests, './debounced.js', 0);
+    expect(tests.reports).toEqual(['withheld timeouts']);
+  });
+
+  it('are withheld from the shutdown if they are a variable, which cannot be put back', async () => {
+    const { port, count } = await provider();
+    await order(tests, './total.js', port);
+    tests.child.kill('SIGHUP');
     await expect
       .poll(() => tests.reports, { timeout: 10_000 })
       .toContain(`withheld requests to 127.0.0.1:${port}`);

@@ -1,6 +1,7 @@
 import { contexts } from '../context.ts';
 import { BackgroundTimers } from './background-timers.ts';
 import { UndoneCollections } from './undone-collections.ts';
+import { UndoneRecords } from './undone-records.ts';
 
 /** The arrays of these packages hold calls, connections or statements, and nothing that is sent to another server. */
 const KEEPS_NO_QUEUE =
@@ -12,8 +13,9 @@ const KEEPS_NO_QUEUE =
  */
 export class Memory {
   readonly collections = new UndoneCollections();
+  readonly records = new UndoneRecords();
   readonly timers = new BackgroundTimers();
-  /** Whether an array of a package has kept entries of experiments. */
+  /** Whether an array of a package, or a variable that the shutdown reads, has kept data of experiments. */
   private hasGrown = false;
 
   private hasSeenExperiments = false;
@@ -28,20 +30,25 @@ export class Memory {
     return this.followsExperiments && (this.hasGrown || this.timers.hasSuspectJob);
   }
 
-  install(): void {
+  /** `onCancelled` is called when an experiment clears a timeout of the tests. */
+  install(onCancelled: () => void): void {
     this.collections.install();
-    this.timers.install();
+    this.timers.install(onCancelled);
   }
 
-  beginExperiments(): void {
+  /** The records of a process in which other tests go on are left alone, because those may change them. */
+  beginExperiments(runsOtherTests: boolean): void {
+    if (!runsOtherTests)
+      this.records.beginExperiments([...this.collections.recentMaps(), ...this.timers.callbacks]);
     this.collections.beginExperiments();
     this.timers.beginExperiments();
   }
 
   endExperiments(): void {
     const { restored, grown } = this.collections.endExperiments();
+    const hasLeftovers = this.records.endExperiments();
     this.timers.endExperiments(restored);
     this.hasSeenExperiments = true;
-    this.hasGrown ||= grown.some((file) => !KEEPS_NO_QUEUE.test(file));
+    this.hasGrown ||= hasLeftovers || grown.some((file) => !KEEPS_NO_QUEUE.test(file));
   }
 }

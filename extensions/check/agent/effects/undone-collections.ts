@@ -5,7 +5,6 @@ import { contexts } from '../context.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import { callerFiles, isUserFile } from '../stacks.ts';
-import { saveTallies } from './tallies.ts';
 
 type Collection = unknown[] | Map<unknown, unknown> | Set<unknown>;
 
@@ -63,7 +62,6 @@ export class UndoneCollections {
   private readonly shared: Collection[] = [];
   /** The maps that the user's code has changed for requests of the tests. Their values may be changed in place. */
   private userMaps: WeakRef<Map<unknown, unknown>>[] = [];
-  private restoreTallies = (): void => undefined;
   /** The calls of `start` without a `stop`. */
   private users = 0;
   private isExperimenting = false;
@@ -99,10 +97,14 @@ export class UndoneCollections {
     this.changes = new WeakMap();
   }
 
-  beginExperiments(): void {
+  /** Returns the maps that the user's code has changed for requests of the tests. */
+  recentMaps(): readonly unknown[] {
     const maps = [...new Set(this.userMaps.flatMap((map) => map.deref() ?? []))].slice(-MAX_USER_MAPS);
     this.userMaps = maps.map((map) => new WeakRef(map));
-    this.restoreTallies = saveTallies(maps);
+    return maps;
+  }
+
+  beginExperiments(): void {
     this.start();
     this.isExperimenting = true;
   }
@@ -112,7 +114,6 @@ export class UndoneCollections {
     const [restored, grown]: [string[], string[]] = [[], []];
     this.isExperimenting = false;
     this.isInside = true;
-    this.restoreTallies();
     for (const collection of this.shared.splice(0)) {
       const { entries = null, sharedBy = null, hasMovedOn = false } = this.changes.get(collection) ?? {};
       if (entries === null || sharedBy === null) continue;
