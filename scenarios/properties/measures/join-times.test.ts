@@ -17,8 +17,13 @@ it.each([
   },
   { what: 'an early promotion', notes: [PROMOTED], measured: ['joinToVoterMs = 4;'] },
   { what: 'a rejection', notes: [ended('ALREADY_INITIALIZED')], measured: ['joinRejectionMs = 4;'] },
-  { what: 'nothing after a failure', notes: [ended('UNREACHABLE'), ended('joined'), PROMOTED], measured: [] },
-])('measures $what from the first request', ({ notes, measured }) => {
+  { what: 'nothing for a failure', notes: [ended('UNREACHABLE'), PROMOTED], measured: [] },
+  {
+    what: 'a join that overlaps a failed one',
+    notes: [ended('UNREACHABLE'), ended('joined')],
+    measured: ['joinMs = 2;'],
+  },
+])('measures $what from its first request', ({ notes, measured }) => {
   const { world, report, lines } = new Bench();
   const monitor = measureJoinTimes(world, report);
   monitor.onRequest?.(1, 1, partial({ kind: 'join', node: 3 }), -1, 0);

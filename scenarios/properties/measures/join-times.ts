@@ -9,6 +9,8 @@ import type { ClusterMonitor, Member, Reporter, View } from '../cluster.ts';
 export function measureJoinTimes(view: View, report: Reporter): ClusterMonitor {
   /** By node: the time of the first request for its current join. */
   const requestedAt = new Map<number, Micros>();
+  /** By node: the time of the latest request for any join. */
+  const lastRequestedAt = new Map<number, Micros>();
   /** By node: the time of the first request for the join that made it a member, until it becomes a voter. */
   const joinedSince = new Map<number, Micros>();
   /** The incarnations that have been committed as voters. */
@@ -16,6 +18,7 @@ export function measureJoinTimes(view: View, report: Reporter): ClusterMonitor {
 
   function begin(node: number): void {
     if (!requestedAt.has(node)) requestedAt.set(node, view.now);
+    lastRequestedAt.set(node, view.now);
   }
 
   function measure(name: string, since: Micros | undefined): void {
@@ -23,7 +26,8 @@ export function measureJoinTimes(view: View, report: Reporter): ClusterMonitor {
   }
 
   function end({ node, outcome }: Extract<MembershipNote, { kind: 'join-ended' }>): void {
-    const since = requestedAt.get(node);
+    // Another join of the node may have ended since the request for this one, which still counts.
+    const since = requestedAt.get(node) ?? lastRequestedAt.get(node);
     requestedAt.delete(node);
     if (outcome === 'ALREADY_INITIALIZED') measure('joinRejectionMs', since);
     if (outcome !== 'joined' || since === undefined) return;
