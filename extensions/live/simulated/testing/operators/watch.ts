@@ -24,17 +24,19 @@ export function dials({ service }: Host, others: readonly Host[]): boolean {
   return others.some((other) => other.service.name !== service.name && listed.includes(other.name));
 }
 
+/** Returns whether the wanted cluster has yielded, and another one has served since shortly before `from`. */
+function hasYieldedToRival({ wanted, clusters }: Site, from: number): boolean {
+  return (
+    wanted.hasYielded && clusters.some((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS)
+  );
+}
+
 /** Checks that the wanted cluster still serves, if it has done so since `stoppedAt`, the operator's last stop. */
 export async function checkService(site: Site, stoppedAt: number): Promise<void> {
   const { wanted } = site;
   if (wanted.servedAt <= stoppedAt) return;
   const from = now() - RECENT_SECONDS;
-  const hasRival = (): boolean =>
-    site.clusters.some((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS);
-  const holds = await within(
-    SERVICE_SECONDS,
-    () => wanted.servedAt > from || (wanted.hasYielded && hasRival()),
-  );
+  const holds = await within(SERVICE_SECONDS, () => wanted.servedAt > from || hasYieldedToRival(site, from));
   check('majority-serves', holds, `cluster ${wanted.number} has stopped serving`);
 }
 
@@ -66,9 +68,12 @@ export async function checkSecondCluster(site: Site, host: Host): Promise<void> 
 }
 
 /** Checks that a member still serves some time after a second process with its name has started, unless it has yielded. */
-export async function checkNotDisplaced({ wanted }: Site, holder: Host): Promise<void> {
+export async function checkNotDisplaced(site: Site, holder: Host): Promise<void> {
   await sleep((1000 * CONTACT_SECONDS) / 2);
   const from = now();
-  const holds = await within(SERVICE_SECONDS, () => (holder.run?.servedAt ?? 0) > from || wanted.hasYielded);
+  const holds = await within(
+    SERVICE_SECONDS,
+    () => (holder.run?.servedAt ?? 0) > from || hasYieldedToRival(site, from),
+  );
   check('duplicate-displaces-nobody', holds, `${holder.name} no longer serves`);
 }
