@@ -23,8 +23,8 @@ const interruptedRemoval = (second: number, others = {}) =>
   );
 
 testExcuse(UNCERTAIN_QUORUM, {
-  alone: () => interruptedRemoval(250, { chaos: 4 * MINUTE }),
-  withBug: () => interruptedRemoval(9999, { chaos: 4 * MINUTE }),
+  alone: () => interruptedRemoval(250, { duration: 4 * MINUTE }),
+  withBug: () => interruptedRemoval(9999, { duration: 4 * MINUTE }),
 });
 
 it('a failover with an uncertain quorum counts from the loss of the leader', () => {
@@ -52,7 +52,7 @@ it('members with the role removed do not count as voters', () => {
 it('a spare that reaches both sides of a partition hides no failover', () => {
   const partition = { at: 5 * SECOND, fault: { kind: 'partition', groups: [['a'], ['b', 'c']] } };
   const timelines = [LEADS, { ...FOLLOWS, 65: { role: 'leader', term: 2 } }, FOLLOWS, {}];
-  const { measures } = runCluster(timelines, { consensus, faults: [partition], chaos: 70 * SECOND });
+  const { measures } = runCluster(timelines, { consensus, faults: [partition], duration: 70 * SECOND });
 
   expect(measures.failoverMs.max).toBe(60_000);
 });
@@ -152,7 +152,7 @@ it('a leader that has removed itself does not count', () => {
 it('a removed leader that is cut off is not blamed for the lack of a new one', () => {
   const { violation } = runCluster(
     [LEADS, FOLLOWS, FOLLOWS].map((each) => ({ ...each, 5: voters('bc') })),
-    { consensus, chaos: 4 * MINUTE, faults: [{ at: 6 * SECOND, fault: { kind: 'isolate', node: 'a' } }] },
+    { consensus, duration: 4 * MINUTE, faults: [{ at: 6 * SECOND, fault: { kind: 'isolate', node: 'a' } }] },
   );
 
   expect(violation.message).toBe('All voters are connected, and get no leader.');

@@ -47,7 +47,7 @@ describe('equal-entries', () => {
 
 describe('leader-returns', () => {
   const isolated = [at(5, { kind: 'isolate', node: 'a' })];
-  const long = { chaos: 10 * MINUTE, only: ['leader-returns'] };
+  const long = { duration: 10 * MINUTE, only: ['leader-returns'] };
   const lateLeader = [{ 1: leads(2) }, { 2: { term: 2 }, 601: leads(3) }, { 2: { term: 2 } }];
 
   it('prolongs the run until a slow election has ended', () => {
