@@ -80,6 +80,15 @@ describe("a leader's report that a member is offline", () => {
     expect([4050 * MS - 1, 4050 * MS].map(listedAt)).toEqual([false, true]);
   });
 
+  it('does not count a heartbeat as lost if a sync response has overtaken it', () => {
+    const synced = onSyncResponse(after(1000, 1250), 1, { kind: 'sync-response', sentAt: 1450 * MS, view });
+    const status = ROUND.slice(2).reduce(
+      (each, ms) => receive(receive(each, 2, ms * MS), 1, ms * MS, { view }),
+      synced,
+    );
+    expect(isOnline(status, 0, 2)).toBe(false);
+  });
+
   it('never applies to the controller itself', () => {
     expect(isOnline(after(...ROUND), 0, 0)).toBe(true);
   });

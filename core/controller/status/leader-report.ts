@@ -46,7 +46,7 @@ export function reportOfHeartbeat(
   const round = 2 * (settings.interval + PROMPT_DELAY);
   const isPrompt = now - echo < round;
   const { since: first = sentAt, last = sentAt } = earlier?.contact ?? {};
-  const since = sentAt - last < settings.interval + MAX_JITTER ? first : sentAt;
+  const since = follows(sentAt, last, settings) ? first : sentAt;
   const contact = isPrompt ? { since, last: sentAt } : null;
   // The heartbeat was sent after those that it echoes, however long a link has held it up since.
   const sentAfter = Math.max(echo, message.latest + Math.max(message.held, 0));
@@ -60,6 +60,24 @@ export function reportOfHeartbeat(
     return end > now ? end : ENDED;
   });
   return { from, view, endsAt, contact };
+}
+
+/** Returns the report after a heartbeat that a newer view has overtaken. Its view is stale, but it was not lost. */
+export function reportOfOvertakenHeartbeat(
+  previous: LeaderReport | null,
+  from: NodeId,
+  { sentAt }: StatusHeartbeat,
+  settings: HeartbeatSettings,
+): LeaderReport | null {
+  if (previous?.from !== from || previous.contact === null) return previous;
+  const { since, last } = previous.contact;
+  if (sentAt <= last || !follows(sentAt, last, settings)) return previous;
+  return { ...previous, contact: { since, last: sentAt } };
+}
+
+/** Returns whether a sender's heartbeat at `sentAt` is the next one after its heartbeat at `last`. */
+function follows(sentAt: Micros, last: Micros, settings: HeartbeatSettings): boolean {
+  return sentAt - last < settings.interval + MAX_JITTER;
 }
 
 /**

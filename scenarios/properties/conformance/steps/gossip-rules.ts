@@ -123,6 +123,9 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       if (own.refutation < was.membership.gossip.own.refutation)
         return 'goes back to an older gossip update about itself';
       const isFull = is.membership.gossip.entries.length >= limitOf('gossipEntries', is.fixed.settings);
+      const hasAdded = is.membership.gossip.entries.some(
+        ({ update }) => entryIn(was, update.node) === undefined,
+      );
       for (const update of message.rumours) {
         if (update.node === node) {
           if (own.standing !== 'alive' || isNewer(update, own))
@@ -133,6 +136,9 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
         // A full table takes a new node only in place of a dead one, which it then forgets.
         const mayBeMissing = held === undefined || held.standing === 'dead' || update.standing === 'dead';
         if (isFull && mayBeMissing && entryIn(is, update.node) === undefined) continue;
+        // A node that has had to make room is new again, so even an older update about it counts.
+        if (isFull && held?.standing === 'dead' && hasAdded && entryIn(is, update.node)?.update === update)
+          continue;
         const isTaken = held === undefined ? update.standing !== 'dead' : isNewer(update, held);
         if (entryIn(is, update.node)?.update !== (isTaken ? update : held))
           return `${isTaken ? 'ignores a newer' : 'believes an outdated'} gossip update about ${step.name(update.node)}`;

@@ -192,11 +192,16 @@ function standings({ membership }: ControllerState): string {
 }
 
 /** Whether the sender of a hello or of its response turns out to be in another cluster than the one that is known. */
-function meetsRival({ from, cause, was, is }: ControllerStep): boolean {
-  if (cause !== 'hello' && cause !== 'hello-answer') return false;
+function meetsRival(step: ControllerStep): boolean {
+  const { from, message, was, is } = step;
+  if (message?.kind !== 'hello' && message?.kind !== 'hello-answer') return false;
   const clusterOf = ({ membership }: ControllerState): number =>
     membership.discovery.known.find(({ node }) => node === from)?.contact?.cluster ?? 0;
-  const cluster = clusterOf(is);
+  // A contact for which the table has no room is new at each hello.
+  const isLeftOut =
+    !is.membership.discovery.known.some(({ node }) => node === from) &&
+    lastNote(step, 'contact-refused') === undefined;
+  const cluster = isLeftOut ? message.cluster : clusterOf(is);
   if (cluster === 0 || cluster === clusterOf(was)) return false;
   const others = was.membership.discovery.known.map(({ node, contact }) =>
     node === from ? 0 : (contact?.cluster ?? 0),
