@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { ROOT, codeDigest, sharedScripts, variantScripts, viewerCode } from './bundle.mjs';
+import { withTabs } from './with-tabs.mjs';
 
 const DIST = join(ROOT, 'dist');
 
@@ -26,6 +27,10 @@ export async function buildPackage() {
     if (status !== 0) process.exit(status ?? 5);
   }
   removePrivateDeclarations();
+  for (const name of readdirSync(DIST, { recursive: true, encoding: 'utf8' })) {
+    const path = join(DIST, name);
+    if (name.endsWith('.js')) writeFileSync(path, await withTabs(readFileSync(path, 'utf8')));
+  }
   const file = join(DIST, 'command.mjs');
   const bundles = await Promise.all([
     sharedScripts('cli/main.ts', { file, imported: 'all', isInstalled: true }),
