@@ -15,8 +15,8 @@ export class Timers {
   private readonly verdicts: Verdicts;
   /** For each timer: its last expiry, the period that must follow it, and the number of hasty expiries up to it. */
   private readonly last = new Map<Cause, { at: Micros; period: Micros; hasty: number }>();
-  /** What the member knew of its peers after the timer of their timeouts last fired. */
-  private peers: ControllerState['status']['peers'] | undefined;
+  /** What the member knew of its peers and their status after its expiry timer last fired. */
+  private status: ControllerState['status'] | undefined;
 
   /** The last wait after a search, or 0 if the member has heard from a node or logged anything since. */
   private backoff: Micros = 0;
@@ -41,10 +41,13 @@ export class Timers {
     this.last.set(cause, { at: now, period, hasty });
     let isNeedless = share < 1;
     if (cause === 'expiry timer') {
-      // This timer finds nothing to do only if a heartbeat has extended the timeout for which it was set.
+      // This timer finds nothing to do only if the timeout for which it was set has been extended or dropped.
       const isIdle = step.notes.length === 0 && was?.status.leaderReport === is?.status.leaderReport;
-      isNeedless = isIdle && was?.status.peers === this.peers;
-      this.peers = is?.status.peers;
+      isNeedless =
+        isIdle &&
+        was?.status.peers === this.status?.peers &&
+        was?.status.leaderReport === this.status?.leaderReport;
+      this.status = is?.status;
     }
     if (!isNeedless && hasty < HASTY_EXPIRIES) return;
     const property = hasty < HASTY_EXPIRIES ? 'steps-waste-nothing' : 'no-needless-timers';
