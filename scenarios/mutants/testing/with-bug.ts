@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { build } from 'esbuild';
@@ -6,6 +7,7 @@ import { mutatedSources, mutating, patched } from '../../../dev/bundle/mutate.mj
 import { CORRECT_CHANGES } from './correct-changes.ts';
 
 const ROOT = new URL('../../../', import.meta.url);
+const require = createRequire(import.meta.url);
 
 /** The entry point and options of a bundle. */
 export interface BundleEntry {
@@ -21,7 +23,7 @@ export interface BundleEntry {
 interface Bundle {
   /** The modules that it requires: packages, or paths from this folder. */
   readonly imports: readonly string[];
-  evaluate(module: object, require: (path: string) => unknown): void;
+  evaluate(module: object, load: (path: string) => unknown): void;
 }
 
 /** The bundles without `core`, by their entry. All known bugs share them. */
@@ -36,7 +38,12 @@ export async function withBug(mutant: string, entry: BundleEntry): Promise<unkno
   const change = CORRECT_CHANGES.find(({ id }) => mutant === `correct/${id}`);
   const sources = change === undefined ? mutatedSources(mutant) : patched(change.patches);
   if (sources === null) throw new Error(`there is no known bug ${mutant}`);
-  return withSources(sources, entry);
+  if ([...sources.keys()].every((path) => path.startsWith('core/'))) return withSources(sources, entry);
+  // A bug of the simulator, or of a simulated node, leaves nothing to share.
+  return exportsOf(
+    await bundled({ ...entry, plugins: [mutating(sources), ...(entry.plugins ?? [])] }, []),
+    {},
+  );
 }
 
 /** Like {@link withBug}, with these texts in place of files of `core`. */
@@ -91,7 +98,8 @@ async function exportsOf(
   replaced: Record<string, unknown>,
 ): Promise<Record<string, unknown>> {
   const modules = new Map<string, unknown>();
-  for (const path of bundle.imports) modules.set(path, replaced[path] ?? (await import(path)));
+  for (const path of bundle.imports)
+    modules.set(path, replaced[path] ?? (path.startsWith('.') ? await import(path) : require(path)));
   const module = { exports: {} };
   bundle.evaluate(module, (path) => modules.get(path));
   return module.exports;
