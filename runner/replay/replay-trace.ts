@@ -96,7 +96,7 @@ async function originIn(opening: Promise<OpenTrace>): Promise<NonNullable<Stored
 }
 
 interface ReplayedTrace extends OpenTrace {
-  /** Opens the original run in the report's folder. It stands in for the origin of a shrunk trace that has none. */
+  /** Opens the original run in the report's folder. It is the fallback for a shrunk trace without an origin. */
   readonly originBeside: () => Promise<Pick<StoredFailure, 'origin'>>;
 }
 

@@ -196,7 +196,7 @@ export class Operator {
   private async upgrade(machine: string): Promise<void> {
     const { site } = this;
     if (!(await run(machine, 'fail'))) return;
-    // The member goes on for a few writes, so that later damage to the end of its file does not reach the failure.
+    // The member applies a few more writes, so that later damage to the end of its file does not reach the failure.
     await sleep(3_000);
     const machines = site.running().map(({ name }) => name);
     await this.stop(machines);
