@@ -3,9 +3,6 @@ import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts
 import type { ClusterContext } from '../cluster.ts';
 import { DOCUMENTED_LATENCY } from '../bounds.ts';
 
-/** With a longer interval, the rounds of heartbeats after a link to the leader has healed can take over 3 s. */
-const MAX_INTERVAL = 400_000;
-
 /** Names everything in a run that rules out the documented 3 s. `maxLoss` is the highest acceptable loss rate. */
 export function statusExemptions(
   context: ClusterContext,
@@ -15,7 +12,7 @@ export function statusExemptions(
   return [...undocumentedSettings(controller), ...undocumentedConditions(context, maxLoss)];
 }
 
-/** Returns whether the base timeout, its adjustment and the intervals are those of the documented 3 s. */
+/** Returns whether the base timeout, its adjustment and the sync interval have their documented values. */
 export function hasDocumentedSettings(controller: ControllerLayerSettings): boolean {
   return undocumentedSettings(controller).length === 0;
 }
@@ -38,7 +35,6 @@ export function undocumentedSettings({ heartbeat, stateSyncInterval }: Controlle
     ...(heartbeat.baseTimeout === 2_000_000
       ? []
       : [`base_timeout ${durationOfMicros(heartbeat.baseTimeout)}`]),
-    ...(heartbeat.interval <= MAX_INTERVAL ? [] : [`interval ${durationOfMicros(heartbeat.interval)}`]),
     ...(heartbeat.dynamicAdjustment ? [] : ['dynamic_adjustment false']),
     ...(stateSyncInterval === 5_000_000
       ? []
