@@ -80,6 +80,12 @@ describe("a leader's report that a member is offline", () => {
     expect([4050 * MS - 1, 4050 * MS].map(listedAt)).toEqual([false, true]);
   });
 
+  it('ends one round after the last heartbeat that the leader has echoed', () => {
+    const deaf = receive(after(...ROUND), 1, 2750 * MS, { view, echo: 2050 * MS });
+    const listedAt = (now: number) => isOnline(onExpiry(deaf, at(now, follower()), out), 0, 2);
+    expect([3150 * MS - 1, 3150 * MS].map(listedAt)).toEqual([false, true]);
+  });
+
   it('does not count a heartbeat as lost if a sync response has overtaken it', () => {
     const synced = onSyncResponse(after(1000, 1250), 1, { kind: 'sync-response', sentAt: 1450 * MS, view });
     const status = ROUND.slice(2).reduce(

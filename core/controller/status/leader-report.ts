@@ -32,6 +32,7 @@ export function reportedStatus({ view, endsAt }: LeaderReport, node: NodeId): bo
  *
  * "Online" ends with the leader's own proof of life. The evidence for "offline" is a whole round in which this controller
  * has had every heartbeat of the leader: a leader that has just come back, or whose link flaps, cannot hear the others.
+ * It outlasts a lost heartbeat, but ends as soon as the leader no longer echoes this controller promptly.
  */
 export function reportOfHeartbeat(
   previous: LeaderReport | null,
@@ -50,16 +51,18 @@ export function reportOfHeartbeat(
   const contact = isPrompt ? { since, last: sentAt } : null;
   // The heartbeat was sent after those that it echoes, however long a link has held it up since.
   const sentAfter = Math.max(echo, message.latest + Math.max(message.held, 0));
-  const offlineUntil = (id: NodeId): Micros => {
-    if (isPrompt && sentAt - since >= round) return sentAfter + settings.baseTimeout;
-    return earlier?.view.online[id] === false ? (earlier.endsAt[id] ?? ENDED) : ENDED;
-  };
+  const hasRound = isPrompt && sentAt - since >= round;
+  const roundEndsAt = hasRound ? sentAfter + settings.baseTimeout : (earlier?.roundEndsAt ?? ENDED);
+  const offlineUntil = (id: NodeId): Micros =>
+    hasRound || (earlier !== null && reportedStatus(earlier, id) === false)
+      ? Math.min(roundEndsAt, echo + round)
+      : ENDED;
   const endsAt = view.online.map((online, id) => {
     if (online === undefined) return ENDED;
     const end = Math.min(online ? sentAfter + (validFor?.[id] ?? 0) : offlineUntil(id), reachableUntil);
     return end > now ? end : ENDED;
   });
-  return { from, view, endsAt, contact };
+  return { from, view, endsAt, contact, roundEndsAt };
 }
 
 /** Returns the report after a heartbeat that a newer view has overtaken. Its view is stale, but it was not lost. */
@@ -89,7 +92,7 @@ export function reportOfSyncResponse(
   from: NodeId,
   view: LeaderView,
 ): LeaderReport {
-  if (previous?.from !== from) return { from, view, endsAt: [], contact: null };
+  if (previous?.from !== from) return { from, view, endsAt: [], contact: null, roundEndsAt: ENDED };
   if (previous.view === view) return previous;
   const endsAt = previous.endsAt.map((end, id) =>
     view.online[id] === previous.view.online[id] ? end : ENDED,

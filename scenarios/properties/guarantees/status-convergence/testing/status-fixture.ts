@@ -61,7 +61,7 @@ export const records = (...online: readonly (boolean | undefined)[]): (StatusRec
 
 /** Returns a leader's report whose statuses never end. */
 export function reportOf(from: number, view: LeaderView): StatusState['leaderReport'] {
-  return { from, view, endsAt: view.online.map(() => Infinity), contact: null };
+  return { from, view, endsAt: view.online.map(() => Infinity), contact: null, roundEndsAt: -1 };
 }
 
 /** Returns a heartbeat message from one controller to another, with the given changes. */
