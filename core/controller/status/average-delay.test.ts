@@ -53,6 +53,14 @@ describe('late heartbeats', () => {
     );
   });
 
+  it('do not raise the timeout of a slow link if an outage has held them back', () => {
+    const receiver = afterPromptLink().receiveFor(25 * SECOND, 500 * MS);
+    const before = receiver.timeout;
+    receiver.receive(5 * SECOND, 10 * SECOND);
+    for (let delay = 5 * SECOND; delay > SECOND; delay -= INTERVAL / 2) receiver.receive(delay, 0);
+    expect(receiver.timeout).toBe(before);
+  });
+
   it('do not make a link count as slow if they were held back for long, and then arrive together', () => {
     const receiver = new Receiver();
     for (let delay = 25 * SECOND; delay > SECOND; delay -= INTERVAL / 2) receiver.receive(delay, 0);

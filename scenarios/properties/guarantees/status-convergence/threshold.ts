@@ -36,6 +36,10 @@ interface PeerEstimate {
   countedAt: number;
   /** Whether `slowFor` has reached its minimum. */
   wasPrompt: boolean;
+  /** The observer's time at which the last heartbeat arrived, unless that is unknown. */
+  arrivedAt: number | undefined;
+  /** Its time at which the last gap of more than 2 s between two heartbeats ended, or -1. */
+  resumedAt: number;
   /** The number of delay samples so far. */
   samples: number;
 }
@@ -114,6 +118,8 @@ export class DynamicThreshold {
       slowFor: 0,
       countedAt: awaitedAt,
       wasPrompt: false,
+      arrivedAt: undefined,
+      resumedAt: -1,
       samples: 0,
     };
     this.estimates[at] = estimate;
@@ -123,9 +129,12 @@ export class DynamicThreshold {
   private addSample(estimate: PeerEstimate, node: number, message: StatusHeartbeat): void {
     const isNewProof = message.echo > estimate.provenAt;
     if (isNewProof) estimate.provenAt = message.echo;
+    const now = this.view.localClock(node);
+    const gap = now - (estimate.arrivedAt ?? now);
+    estimate.arrivedAt = this.hasWaited(node) ? undefined : now;
     // A heartbeat that waited at either end during a pause does not measure the network.
     if (message.held < 0 || this.hasWaited(node)) return;
-    const now = this.view.localClock(node);
+    if (gap > 2 * SECOND) estimate.resumedAt = now;
     const roundTrip = now - message.latest - message.held;
     const oneWay = Math.max(0, Math.floor(roundTrip / 2));
     const counts = isNewProof || !estimate.wasPrompt;
@@ -138,6 +147,7 @@ export class DynamicThreshold {
     if (counts) estimate.countedAt = now;
     if (estimate.slowFor === SLOW_FOR.min) estimate.wasPrompt = true;
     const staysSlow = this.staysSlow(estimate, node);
+    if (staysSlow && message.latest < estimate.resumedAt) return;
     if (staysSlow) estimate.average = Math.max(estimate.average, PROMPT);
     estimate.average += Math.round(Math.min(oneWay - estimate.average, SECOND) / 8);
     if (!staysSlow) estimate.average = Math.min(estimate.average, PROMPT);
