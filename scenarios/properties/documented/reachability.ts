@@ -11,11 +11,14 @@ export class Reachability {
   private readonly openUntil: Micros[][];
   /** The same for a link on which a message could leave, and later be echoed over the opposite link. */
   private readonly echoedUntil: Micros[][];
+  /** The same for an echo that the opposite link holds back, while it is clogged. */
+  private readonly heldUntil: Micros[][];
 
   constructor(world: Observation) {
     this.world = world;
     this.openUntil = world.controllers.map(() => world.controllers.map(() => -Infinity));
     this.echoedUntil = this.openUntil.map((links) => [...links]);
+    this.heldUntil = this.openUntil.map((links) => [...links]);
   }
 
   /** Reads all links. */
@@ -27,6 +30,7 @@ export class Reachability {
     for (const [from, links] of this.echoedUntil.entries())
       for (const [to, until] of links.entries())
         links[to] = this.isOpenNow(to, from) ? (openUntil[from]?.[to] ?? until) : Math.min(until, world.now);
+    for (const from of world.controllers) for (const to of world.controllers) this.readClog(from, to);
   }
 
   /** Returns the nodes that are reachable from a node, itself included. */
@@ -38,6 +42,18 @@ export class Reachability {
   /** Returns the last true time at which a node could send a heartbeat that a peer could echo, or Infinity. */
   provableUntil(node: number, peer: number): Micros {
     return this.echoedUntil[node]?.[peer] ?? -Infinity;
+  }
+
+  /** An echo that a clog has held counts once the clog releases it, even if its sender has stopped meanwhile. */
+  private readClog(from: number, to: number): void {
+    const { world } = this;
+    const [held = [], echoed = []] = [this.heldUntil[from], this.echoedUntil[from]];
+    const until = Math.min(held[to] ?? -Infinity, world.now);
+    if (world.isClogged(to, from)) held[to] = this.isOpenNow(from, to) ? Infinity : until;
+    else if (until > -Infinity) {
+      if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
+      held[to] = -Infinity;
+    }
   }
 
   private isOpenNow(from: number, to: number): boolean {

@@ -64,6 +64,43 @@ testExcuse(NEWER_CUT, {
   withBug: () => outcomeOf(oneCutReplacesAnother(3 * SECOND)),
 });
 
+/** The links from ctrl3 fail. It stops after 2 s, and they work again after `failFor`. */
+function stopsBehind(fault: 'clogged' | 'cut', failFor: number, listedAfter: number) {
+  const fixture = listingControllers().pass(4 * SECOND);
+  const setLinks = (isBroken: boolean) => {
+    for (const node of [0, 1])
+      fixture.world.setOneWay(2, node, { ...fixture.world.link(2, node), [fault]: isBroken });
+    return fixture.conditions();
+  };
+  setLinks(true)
+    .setOnline(1, 2, false)
+    .pass(2 * SECOND)
+    .stop(2)
+    .pass(failFor - 2 * SECOND);
+  setLinks(false)
+    .pass(listedAfter - failFor)
+    .setOnline(0, 2, false)
+    .pass(4 * SECOND);
+  return outcomeOf(fixture);
+}
+
+describe('an echo that a clog releases after its sender has stopped', () => {
+  it('counts as a proof of life for 3 s from the stop', () => {
+    expect(stopsBehind('clogged', 2500 * MS, 5 * SECOND - 1)).toEqual({
+      causes: [NEWER_CUT.cause],
+      violation: null,
+    });
+  });
+
+  it.each([
+    ['after those 3 s', 'clogged', 2500 * MS, 5 * SECOND],
+    ['while the clog lasts', 'clogged', 3500 * MS, 4 * SECOND],
+    ['if the link was cut instead', 'cut', 2500 * MS, 4 * SECOND],
+  ] as const)('exempts nothing %s', (_, fault, failFor, listedAfter) => {
+    expect(stopsBehind(fault, failFor, listedAfter).violation).toBe('converges-in-3s');
+  });
+});
+
 /** ctrl3 comes back, but earlier messages hold up its link to ctrl1 for 2 s. */
 function returnsBehindHeldLink(listedAfter: number) {
   const fixture = listingControllers()

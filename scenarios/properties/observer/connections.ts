@@ -40,6 +40,12 @@ export class Connections {
     return CONDITIONS[this.conditionOfLink(from, to)] ?? 'broken';
   }
 
+  /** Returns whether a link holds its messages back. A cut drops them, also those that were held. */
+  isClogged(from: number, to: number): boolean {
+    const { clogged, cut, loss } = this.view.link(from, to);
+    return clogged && !cut && loss < 1;
+  }
+
   /** Reads the conditions of all nodes and links, and returns whether any has changed. */
   refresh(): boolean {
     const { nodes, known } = this;

@@ -8,6 +8,7 @@ import { statusConvergence } from './observed-families.ts';
 
 it.each<[string | null, Patch]>([
   [null, {}],
+  [null, { 'controller.heartbeat.interval': 500_000 }],
   ['loss 5 %', { 'profile.network.loss': 0.05 }],
   ['base_timeout 2.5 s', { 'controller.heartbeat.baseTimeout': 2_500_000 }],
   ['base_timeout 2 s', { 'controller.heartbeat.baseTimeout': 2_000_001 }],
