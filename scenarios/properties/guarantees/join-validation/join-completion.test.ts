@@ -86,12 +86,17 @@ testCases(
 
 testCases(
   'gives a removed learner a deadline to become blank',
-  { ...CLUSTER, 'ctrl4.durable': joiningDisk({ cluster: 1, ticket: 4 }) },
-  (s, bench) => run(s, bench, (completion) => completion.onCommit(1, [], [LEARNER])),
+  { ...CLUSTER, 'ctrl4.durable': joiningDisk({ cluster: 1, ticket: 4 }), suffrage: 'learner' },
+  (s, bench) =>
+    run(s, bench, (completion) => {
+      completion.onConfiguration(1, [{ ...LEARNER, suffrage: s.suffrage }]);
+      completion.onCommit(1, [], [LEARNER]);
+    }),
   [
     [
       'at 5000000: join-settles: ctrl4 is still bound to cluster 1, which has removed it. Expected blank again within 4000000 µs',
       {},
+      { 'ctrl4.durable.membership.joining.voted': true },
     ],
     [
       SILENT,
@@ -99,7 +104,7 @@ testCases(
       { isolated: [2] },
       { 'ctrl4.durable.membership.joining.cluster': 2 },
       { 'ctrl4.durable.membership.joining.ticket': 5 },
-      { 'ctrl4.durable.membership.joining.voted': true },
+      { 'ctrl4.durable.membership.joining.voted': true, suffrage: 'voter' },
     ],
   ],
 );

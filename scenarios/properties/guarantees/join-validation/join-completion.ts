@@ -75,6 +75,8 @@ export class JoinCompletion {
   private readonly releases: ReleasedReservation[] = [];
   /** By member key: the true time at which the removal was committed. */
   private readonly removedAt = new Map<string, Micros>();
+  /** The keys of the members that any configuration has had as voters. A node's own mark could be wrong. */
+  private readonly voters = new Set<string>();
   private readonly leaders: Leaders;
   /**
    * Whether `incomplete` and `removedAt` are checked every second, which lasts until both are empty.
@@ -121,6 +123,12 @@ export class JoinCompletion {
       this.removedAt.set(memberKey(cluster, id, incarnation), this.view.now);
     }
     if (this.incomplete.size > 0 || removed.length > 0) this.startPolling();
+  }
+
+  /** Records the voters of a configuration in any node's log. */
+  onConfiguration(cluster: number, members: readonly Member[]): void {
+    for (const { id, incarnation, suffrage } of members)
+      if (suffrage === 'voter') this.voters.add(memberKey(cluster, id, incarnation));
   }
 
   /** Records a reservation that has appeared on or disappeared from a node's disk. */
@@ -257,7 +265,7 @@ export class JoinCompletion {
     for (const [key, since] of this.removedAt) {
       const [cluster = 0, node = 0, ticket = 0] = key.split('/').map(Number);
       const slice = joinStateOf(view.durable(node));
-      if (slice?.cluster !== cluster || slice.ticket !== ticket || slice.voted) {
+      if (slice?.cluster !== cluster || slice.ticket !== ticket || (slice.voted && this.voters.has(key))) {
         this.removedAt.delete(key);
         continue;
       }

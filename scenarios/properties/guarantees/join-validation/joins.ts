@@ -215,6 +215,8 @@ class JoinsMonitor implements ClusterMonitor {
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
     const role = raft.role.kind;
+    if (before?.configuration !== raft.configuration)
+      this.completion.onConfiguration(cluster, raft.configuration.members);
     // A change of role or term ends the node's join.
     const hasSameRole = before?.role.kind === role && before.durable.term === raft.durable.term;
     if (!hasSameRole) this.deadlines.clearStep(node);

@@ -107,6 +107,7 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
     return {
       node: node === step.from,
       cluster: cluster === greetingIn(step)?.cluster && [step.was.cluster, ...contacts].includes(known),
+      known: known !== 0 && known !== cluster,
     };
   },
   'founding-conflict': (line, step) => ({ cluster: dequal([line.known, line.told], conflictIn(step)) }),
