@@ -58,5 +58,5 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   lateCopies:
     'The first message of each kind arrives again after its receiver has compacted its log, changed its term or restarted.',
   everyJoiner:
-    'The operator asks blank, voting, learning, removed, wiped and reserved nodes to join, with and without a leader.',
+    'The operator asks blank, voting, learning, removed, wiped, reinitialized, replaced and reserved nodes to join, with and without a leader.',
 };

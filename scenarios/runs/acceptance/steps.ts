@@ -111,9 +111,27 @@ function* remove(phase: Phase, client: NewClient, random: Stream): Routine<boole
     wish: { verb: 'remove', node },
   });
   // A removed node serves nobody, so a client that is still connected to it would wait forever. A blank one joins again.
-  if (cluster.state(node)?.raft.durable.removed === true) powerOff(phase, node);
+  if (cluster.state(node)?.raft.durable.removed === true) {
+    yield* askToJoinAgain(phase, node);
+    powerOff(phase, node);
+  }
   yield* client.write(anyMember(phase, random, node));
   return true;
+}
+
+/** Requests the join of a removed node that has kept its disk. Join validation judges the response. */
+function* askToJoinAgain(
+  { cluster, view, controls, steps, bounds, settings }: Phase,
+  node: NodeIndex,
+): Routine {
+  const { leader } = cluster;
+  const address = addressIn({ voters: cluster.nodes.length, spares: 0 }, node);
+  const response = controls.request(leader, { kind: 'join', node, address, suffrage: 'voter', tag: 0 });
+  const description = `a response to the join of the removed ${view.name(node)}`;
+  const within = settings.join.timeout + bounds.change + bounds.interruption;
+  yield* steps.reach({ name: 'response', description, within }, () =>
+    response() === undefined ? { nodes: [leader], what: `${view.name(leader)} does not respond` } : null,
+  );
 }
 
 /** Promotes a learner. If the drawn member is a voter, it is demoted first. */

@@ -7,6 +7,7 @@ const context = {
   spares: ['ctrl4'],
   dismissible: ['ctrl4'],
   losable: [],
+  expendable: ['ctrl3'],
   controller: { bootstrapExpect: 0 },
   end: MINUTE,
 };

@@ -16,10 +16,22 @@ interface Joiner {
 const PREPARATION: Micros = 2 * SECOND;
 
 /** The kinds of node that an operator can ask to join. */
-const JOINER_KINDS = ['blank', 'voter', 'learner', 'removed', 'wiped', 'reserved'] as const;
+const JOINER_KINDS = [
+  'blank',
+  'voter',
+  'learner',
+  'removed',
+  'founder',
+  'wiped',
+  'reinitialized',
+  'replaced',
+  'reserved',
+] as const;
 
-/** How to get a node of each kind. `spare` is one that the cluster can do without. */
-const JOINERS: Readonly<Record<(typeof JOINER_KINDS)[number], (spare: NodeRef) => Joiner>> = {
+/** How to get a node of each kind. The cluster can do without `spare`, and without the initial voter `founder`. */
+const JOINERS: Readonly<
+  Record<(typeof JOINER_KINDS)[number], (spare: NodeRef, founder?: NodeRef) => Joiner>
+> = {
   blank: (spare) => ({ node: '@newcomer', preparation: [{ at: 0, fault: { kind: 'start', node: spare } }] }),
   voter: () => ({ node: '@follower' }),
   learner: (spare) => ({
@@ -30,12 +42,27 @@ const JOINERS: Readonly<Record<(typeof JOINER_KINDS)[number], (spare: NodeRef) =
     node: '@removed',
     preparation: [{ at: 0, operator: { kind: 'remove', node: spare } }],
   }),
+  founder: (spare, founder) => JOINERS.removed(founder ?? spare),
   wiped(spare) {
     const after = { state: 'disk-expendable', within: MILLISECOND };
     return {
       node: spare,
       preparation: [{ at: 0, after, fault: { kind: 'diskWipe', node: spare, for: SECOND } }],
     };
+  },
+  reinitialized(spare) {
+    // Only a node that has not found the cluster yet accepts `init`.
+    const init = { at: SECOND + 20 * MILLISECOND, operator: { kind: 'init', node: spare } } as const;
+    return { node: spare, preparation: [...(JOINERS.wiped(spare).preparation ?? []), init] };
+  },
+  replaced(spare) {
+    // One voter learns of the removal and of the return together.
+    const isolate = { at: 0, fault: { kind: 'isolate', node: '@follower', for: 4 * PREPARATION } } as const;
+    const wipe = {
+      at: PREPARATION - 100 * MILLISECOND,
+      fault: { kind: 'diskWipe', node: '@removed', for: MILLISECOND },
+    } as const;
+    return { node: spare, preparation: [isolate, ...(JOINERS.removed(spare).preparation ?? []), wipe] };
   },
   reserved(spare) {
     // A blank node asks to join by itself.
@@ -53,7 +80,7 @@ const JOINERS: Readonly<Record<(typeof JOINER_KINDS)[number], (spare: NodeRef) =
 };
 
 /** The number of kinds that one run tries. */
-const KINDS_PER_RUN = 2;
+const KINDS_PER_RUN = 3;
 
 /** Asks some kinds of node to join, as a voter and as a learner, each with a leader and during an election. */
 export function generateJoinsOfEveryKind(context: FeatureContext, stream: Stream): readonly ScenarioAction[] {
@@ -66,7 +93,7 @@ export function generateJoinsOfEveryKind(context: FeatureContext, stream: Stream
     .slice(0, KINDS_PER_RUN)
     .flatMap((kind) => {
       const start = stream.int(0, Math.floor(end / 2));
-      const actions = joinsOf(JOINERS[kind](spare), end, stream);
+      const actions = joinsOf(JOINERS[kind](spare, context.expendable[0]), end, stream);
       return actions.map((action) => ({ ...action, at: start + action.at }));
     });
 }
