@@ -18,6 +18,7 @@ import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
 import { validateSessionOptions, httpSessionOf } from './requests/http-session.ts';
 import type { HttpRequest } from './requests/request-types.ts';
 import type { ProgramOptions } from './program-options.ts';
+import { BEHIND_PROXY } from '../os/tcp/addresses.ts';
 
 /**
  * The arguments of the {@link program} call that created a node, for starting the same program on the real
@@ -167,7 +168,7 @@ export function httpClient(options: HttpClientOptions = {}): ProgramProcess {
     invocation,
     ({ lastCompletedRequest }) => lastCompletedRequest ?? NOTHING,
   );
-  return { ...client, isClient: true };
+  return { ...client, ...BEHIND_PROXY, isClient: true };
 }
 
 const NOTHING = {};

@@ -22,6 +22,7 @@ import { LogCollector } from './logs.ts';
 import { auditOf } from '../../../sim/runs/results/audit.ts';
 import type { Audit } from '../../../sim/runs/results/audit.ts';
 import type { UnsettledRun } from '../../../platform/programs/run-driver.ts';
+import { BEHIND_PROXY } from '../os/tcp/addresses.ts';
 
 /** The name of the node on which the script runs. */
 export const SCRIPT = 'test';
@@ -79,7 +80,7 @@ export class ScriptRun implements UnsettledRun {
       () => ({}),
     );
     this.system = defineSystem({
-      nodes: { [SCRIPT]: { process, group: 'service' } },
+      nodes: { [SCRIPT]: { process: { ...process, ...BEHIND_PROXY }, group: 'service' } },
       properties: [scriptMachineIsUp, databaseInvariants, ...properties],
       faults: [],
       diskModel,

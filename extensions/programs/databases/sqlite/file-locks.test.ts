@@ -12,29 +12,29 @@ function connection() {
   return { program: { hasTerminated: false }, library };
 }
 
+const isGranted = (blockers: readonly unknown[]): boolean => blockers.length === 0;
+
 it('lets one writer wait for the readers, and keeps new readers out meanwhile', () => {
   const [locks, writer, reader, late] = [new FileLocks(), connection(), connection(), connection()];
   expect({
-    shared: locks.lock(writer, LOCK.shared),
+    shared: isGranted(locks.lock(writer, LOCK.shared)),
     isReservedBefore: locks.isReserved,
-    reserved: locks.lock(writer, LOCK.reserved),
+    reserved: isGranted(locks.lock(writer, LOCK.reserved)),
     isReservedAfter: locks.isReserved,
   }).toEqual({ shared: true, isReservedBefore: false, reserved: true, isReservedAfter: true });
-  expect(locks.lock(reader, LOCK.shared)).toBe(true);
-  expect(locks.lock(reader, LOCK.reserved)).toBe(false);
-  expect(locks.lock(writer, LOCK.exclusive)).toBe(false);
-  expect(locks.lock(late, LOCK.shared)).toBe(false);
-  expect(locks.lock(reader, LOCK.shared)).toBe(true);
+  expect(isGranted(locks.lock(reader, LOCK.shared))).toBe(true);
+  expect(isGranted(locks.lock(reader, LOCK.reserved))).toBe(false);
+  expect(isGranted(locks.lock(writer, LOCK.exclusive))).toBe(false);
+  expect(isGranted(locks.lock(late, LOCK.shared))).toBe(false);
+  expect(isGranted(locks.lock(reader, LOCK.shared))).toBe(true);
   reader.program.hasTerminated = true;
-  expect(locks.lock(writer, LOCK.exclusive)).toBe(true);
+  expect(isGranted(locks.lock(writer, LOCK.exclusive))).toBe(true);
   locks.unlock(writer, LOCK.shared);
-  expect([LOCK.shared, LOCK.reserved, LOCK.exclusive].map((level) => locks.lock(late, level))).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect(
+    [LOCK.shared, LOCK.reserved, LOCK.exclusive].map((level) => isGranted(locks.lock(late, level))),
+  ).toEqual([true, true, false]);
   locks.unlock(writer, LOCK.none);
-  expect(locks.lock(late, LOCK.exclusive)).toBe(true);
+  expect(isGranted(locks.lock(late, LOCK.exclusive))).toBe(true);
 });
 
 it('locks ranges of the slots of a WAL index', () => {
@@ -42,18 +42,18 @@ it('locks ranges of the slots of a WAL index', () => {
   const [UNLOCK, READ, WRITE] = [1 | 8, 2 | 4, 2 | 8];
   const [index, a, b] = [new SharedIndex(), connection(), connection()];
   expect({
-    firstReader: index.lock(a, 1, 1, READ),
-    secondReader: index.lock(b, 1, 1, READ),
-    writerOnReadSlot: index.lock(b, 0, 2, WRITE),
-    writerOnFreeSlot: index.lock(b, 0, 1, WRITE),
+    firstReader: isGranted(index.lock(a, 1, 1, READ)),
+    secondReader: isGranted(index.lock(b, 1, 1, READ)),
+    writerOnReadSlot: isGranted(index.lock(b, 0, 2, WRITE)),
+    writerOnFreeSlot: isGranted(index.lock(b, 0, 1, WRITE)),
   }).toEqual({ firstReader: true, secondReader: true, writerOnReadSlot: false, writerOnFreeSlot: true });
   expect({
-    unlock: index.lock(a, 0, 2, UNLOCK),
-    readerOnWrittenSlot: index.lock(a, 0, 1, READ),
-    writerAfterUnlock: index.lock(b, 0, 2, WRITE),
+    unlock: isGranted(index.lock(a, 0, 2, UNLOCK)),
+    readerOnWrittenSlot: isGranted(index.lock(a, 0, 1, READ)),
+    writerAfterUnlock: isGranted(index.lock(b, 0, 2, WRITE)),
   }).toEqual({ unlock: true, readerOnWrittenSlot: false, writerAfterUnlock: true });
   b.program.hasTerminated = true;
-  expect(index.lock(a, 0, 2, WRITE)).toBe(true);
+  expect(isGranted(index.lock(a, 0, 2, WRITE))).toBe(true);
 });
 
 it('shares a WAL index among programs until its last user is gone', () => {
@@ -74,19 +74,19 @@ it('shares a WAL index among programs until its last user is gone', () => {
 it('does not raise a lock by unlocking, and ignores its own locks and those of terminated readers', () => {
   const [locks, index, a, b] = [new FileLocks(), new SharedIndex(), connection(), connection()];
   locks.unlock(a, LOCK.shared);
-  expect(locks.lock(b, LOCK.exclusive)).toBe(true);
-  expect(locks.lock(b, LOCK.shared)).toBe(true);
+  expect(isGranted(locks.lock(b, LOCK.exclusive))).toBe(true);
+  expect(isGranted(locks.lock(b, LOCK.shared))).toBe(true);
   expect(locks.isReserved).toBe(true);
   const [READ, WRITE] = [2 | 4, 2 | 8];
   expect({
-    firstReader: index.lock(a, 0, 1, READ),
-    secondReader: index.lock(b, 0, 1, READ),
-    writerBesideReader: index.lock(b, 0, 1, WRITE),
+    firstReader: isGranted(index.lock(a, 0, 1, READ)),
+    secondReader: isGranted(index.lock(b, 0, 1, READ)),
+    writerBesideReader: isGranted(index.lock(b, 0, 1, WRITE)),
   }).toEqual({ firstReader: true, secondReader: true, writerBesideReader: false });
   a.program.hasTerminated = true;
   expect({
-    afterReaderTerminated: index.lock(b, 0, 1, WRITE),
-    besideOwnLock: index.lock(b, 0, 1, WRITE),
+    afterReaderTerminated: isGranted(index.lock(b, 0, 1, WRITE)),
+    besideOwnLock: isGranted(index.lock(b, 0, 1, WRITE)),
   }).toEqual({ afterReaderTerminated: true, besideOwnLock: true });
 });
 

@@ -18,23 +18,15 @@ export const LOCK = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 
 export class FileLocks {
   private readonly held = new Map<LockHolder, number>();
 
-  /** Tries to acquire a lock level, and returns whether the connection now holds it. */
-  lock(connection: LockHolder, level: number): boolean {
-    const own = this.held.get(connection) ?? LOCK.none;
-    if (own >= level) return true;
-    const others = this.highestOf(connection);
-    if (level === LOCK.shared) {
-      if (others >= LOCK.pending) return false;
-    } else {
-      if (others >= LOCK.reserved) return false;
-      if (level === LOCK.exclusive && others !== LOCK.none) {
-        // A pending lock keeps new readers out.
-        this.held.set(connection, LOCK.pending);
-        return false;
-      }
-    }
-    this.held.set(connection, level);
-    return true;
+  /** Tries to acquire a lock level. Returns the connections that are in the way, or none if it has succeeded. */
+  lock(connection: LockHolder, level: number): readonly LockHolder[] {
+    if ((this.held.get(connection) ?? LOCK.none) >= level) return [];
+    const writers = this.holdersOf(level === LOCK.shared ? LOCK.pending : LOCK.reserved, connection);
+    if (writers.length > 0) return writers;
+    const readers = level === LOCK.exclusive ? this.holdersOf(LOCK.shared, connection) : [];
+    // A pending lock keeps new readers out.
+    this.held.set(connection, readers.length > 0 ? LOCK.pending : level);
+    return readers;
   }
 
   unlock(connection: LockHolder, level: number): void {
@@ -44,14 +36,15 @@ export class FileLocks {
 
   /** Whether any connection holds a reserved or higher lock, and so intends to write. */
   get isReserved(): boolean {
-    return this.highestOf(null) >= LOCK.reserved;
+    return this.holdersOf(LOCK.reserved, null).length > 0;
   }
 
-  private highestOf(except: LockHolder | null): number {
-    let highest: number = LOCK.none;
+  private holdersOf(lowest: number, except: LockHolder | null): readonly LockHolder[] {
+    const holders: LockHolder[] = [];
     for (const [connection, level] of this.held)
-      if (connection !== except && !connection.program.hasTerminated && level > highest) highest = level;
-    return highest;
+      if (connection !== except && !connection.program.hasTerminated && level >= lowest)
+        holders.push(connection);
+    return holders;
   }
 }
 
@@ -127,30 +120,28 @@ export class SharedIndex {
   }
 
   /**
-   * Locks or unlocks a range of slots, as `xShmLock` does with the same `flags`. Returns whether it
-   * succeeded.
+   * Locks or unlocks a range of slots, as `xShmLock` does with the same `flags`. Returns the connections that
+   * are in the way, or none if it has succeeded.
    */
-  lock(connection: LockHolder, first: number, count: number, flags: number): boolean {
+  lock(connection: LockHolder, first: number, count: number, flags: number): readonly LockHolder[] {
     const slots = this.slots.slice(first, first + count);
     if ((flags & LOCKING) === 0) {
       for (const slot of slots) {
         slot.readers.delete(connection);
         if (slot.writer === connection) slot.writer = null;
       }
-      return true;
+      return [];
     }
     const isShared = (flags & SHARED) !== 0;
-    const isFree = slots.every(
-      ({ readers, writer }) =>
-        (writer === null || writer === connection || writer.program.hasTerminated) &&
-        (isShared || [...readers].every((reader) => reader === connection || reader.program.hasTerminated)),
-    );
-    if (!isFree) return false;
+    const blockers = slots
+      .flatMap(({ readers, writer }) => [...(writer === null ? [] : [writer]), ...(isShared ? [] : readers)])
+      .filter((holder) => holder !== connection && !holder.program.hasTerminated);
+    if (blockers.length > 0) return blockers;
     for (const slot of slots) {
       if (isShared) slot.readers.add(connection);
       else slot.writer = connection;
     }
-    return true;
+    return [];
   }
 }
 

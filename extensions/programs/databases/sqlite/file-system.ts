@@ -27,6 +27,7 @@ const IO = {
 
 /** SQLite's flags for opening a file. */
 const OPEN = {
+  readWrite: 2,
   readOnly: 1,
   create: 4,
   temporary: 8,
@@ -111,6 +112,8 @@ export class FileSystem {
   private readonly opened = new Map<number, OpenFile>();
   private readonly methods: number;
   private temporary = 0;
+  /** The connections whose locks were in the way of the last request that failed. */
+  private blockers: readonly LockHolder[] = [];
 
   constructor(library: Library) {
     this.library = library;
@@ -199,8 +202,7 @@ export class FileSystem {
         for (let at = 0; at < count; at += 1) library.bytes[into + at] = random.int(0, 255);
         return count;
       },
-      // Return at once: the lock's holder cannot make progress while this program sleeps.
-      sleep: (_vfs: number, micros: number) => micros,
+      sleep: (_vfs: number, micros: number) => this.sleep(micros),
       day: (_vfs: number, result: number) => {
         library.writeDouble(result, DAYS_BEFORE_1970 + program().kernel.milliseconds / DAY_MS);
         return OK;
@@ -244,7 +246,7 @@ export class FileSystem {
         return OK;
       },
       lock: (file: number, level: number) =>
-        this.fileAt(file).locks.lock(this.fileAt(file), level) ? OK : BUSY,
+        this.lockResult(this.fileAt(file).locks.lock(this.fileAt(file), level)),
       unlock: (file: number, level: number) => {
         this.fileAt(file).locks.unlock(this.fileAt(file), level);
         return OK;
@@ -270,7 +272,7 @@ export class FileSystem {
         return OK;
       },
       lockIndex: (file: number, first: number, count: number, flags: number) =>
-        this.fileAt(file).index.lock(this.fileAt(file), first, count, flags) ? OK : BUSY,
+        this.lockResult(this.fileAt(file).index.lock(this.fileAt(file), first, count, flags)),
       barrier: () => undefined,
       unmapIndex: (file: number) => {
         this.fileAt(file).index.unmap(this.fileAt(file));
@@ -290,6 +292,25 @@ export class FileSystem {
     return opened !== undefined && !opened.isSyncChosen && opened.index.users.has(opened);
   }
 
+  private lockResult(blockers: readonly LockHolder[]): number {
+    if (blockers.length === 0) return OK;
+    this.blockers = blockers;
+    return BUSY;
+  }
+
+  /**
+   * Waits between two attempts to get a lock. No other program can run during a synchronous call, so the wait is only
+   * simulated if it is in vain anyway, because the program itself holds the lock.
+   */
+  private sleep(micros: number): number {
+    const own = program();
+    if (own.kernel.isObserved) return micros;
+    const [first] = this.blockers;
+    if (first !== undefined && this.blockers.every((each) => each.program !== own)) refuseWait(first);
+    own.kernel.spend(micros);
+    return micros;
+  }
+
   private open(name: string | null, file: number, flags: number, chosen: number): number {
     const { library, files } = this;
     library.writeInt(file, 0);
@@ -299,7 +320,10 @@ export class FileSystem {
     const access = (flags & OPEN.readOnly) === 0 ? O_RDWR : O_RDONLY;
     const creates = (flags & OPEN.create) === 0 ? 0 : O_CREAT;
     const exclusive = (flags & OPEN.exclusive) === 0 ? 0 : O_EXCL;
-    const descriptor = attempt(() => files.openFile(path, access | creates | exclusive, 0o644));
+    const wanted = attempt(() => files.openFile(path, access | creates | exclusive, 0o644));
+    // As on Unix, a file that cannot be written is opened for reading.
+    const descriptor =
+      wanted ?? (isNew || exclusive !== 0 ? null : attempt(() => files.openFile(path, O_RDONLY, 0)));
     if (descriptor === null) return CANNOT_OPEN;
     // As on Unix, an unlinked file stays usable for as long as it is open.
     if (name === null || (flags & OPEN.temporary) !== 0) files.unlink(path);
@@ -315,7 +339,11 @@ export class FileSystem {
       isSyncChosen: false,
     });
     library.writeInt(file, this.methods);
-    if (chosen !== 0) library.writeInt(chosen, flags);
+    if (chosen !== 0)
+      library.writeInt(
+        chosen,
+        wanted === null ? (flags & ~(OPEN.readWrite | OPEN.create)) | OPEN.readOnly : flags,
+      );
     return OK;
   }
 
@@ -354,6 +382,12 @@ export class FileSystem {
     this.temporary += 1;
     return `/etilqs_${this.temporary}`;
   }
+}
+
+function refuseWait({ program: holder }: LockHolder): never {
+  const what = `SQLite's busy timeout to wait for a lock that ${holder.name} holds across an await`;
+  const hint = 'Run each transaction without an await, or set the timeout to 0 and retry after a timer.';
+  return unsupported(what, hint, refuseWait);
 }
 
 /** Ends the run if a write-ahead log is used from two machines, which share no memory for its index. */

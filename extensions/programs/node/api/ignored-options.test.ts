@@ -27,7 +27,6 @@ async function reportedFor(code: string, command = 'node app.js') {
 /** One ignored option of each API, and code that sets it. */
 const USES: Record<string, readonly [option: string, code: string]> = {
   child_process: ['detached', "require('child_process').fork('child.js', { detached: true })"],
-  'dgram.Socket': ['reuseAddr', "require('dgram').createSocket({ type: 'udp4', reuseAddr: true })"],
   'dns.Resolver': ['maxTimeout', "new (require('dns').Resolver)({ maxTimeout: 5 })"],
   fetch: ['dispatcher', "fetch('http://localhost', { dispatcher: {} }).catch(() => {})"],
   'fs.watch': ['ignore', "require('fs').watch('.', { ignore: '*.log' })"],
@@ -36,7 +35,6 @@ const USES: Record<string, readonly [option: string, code: string]> = {
     'maxSettings',
     "require('http2').connect('http://localhost', { maxSettings: 5 }).on('error', () => {})",
   ],
-  'net.Server.listen': ['ipv6Only', "require('net').createServer().listen({ port: 0, ipv6Only: true })"],
   'net.Socket': ['fd', "new (require('net').Socket)({ fd: 3 })"],
   'net.Socket.setKeepAlive': [
     'count',

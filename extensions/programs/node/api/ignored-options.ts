@@ -7,7 +7,6 @@ import { reportUnsimulated } from '../unsupported/unsupported.ts';
  */
 export const IGNORED_OPTIONS = {
   child_process: { detached: 20, gid: 20, shell: 20, uid: 20 },
-  'dgram.Socket': { ipv6Only: 20, reuseAddr: 20, reusePort: 22 },
   'dns.Resolver': { maxTimeout: 22 },
   fetch: { dispatcher: 20, integrity: 20 },
   'fs.watch': { ignore: 24, maxQueue: 24, overflow: 24 },
@@ -31,7 +30,6 @@ export const IGNORED_OPTIONS = {
     streamResetBurst: 22,
     streamResetRate: 22,
   },
-  'net.Server.listen': { ipv6Only: 20, reusePort: 22 },
   'net.Socket': { fd: 20 },
   'net.Socket.setKeepAlive': { count: 24, interval: 24 },
   'perf_hooks.monitorEventLoopDelay': { samplePerIteration: 24 },

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
+import { boundHostOf, nodeOf, resolvedAddressOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { withCode } from '../internal/argument-errors.ts';
@@ -9,6 +9,7 @@ import type { QueryResult } from './messages.ts';
 import { queryServers } from './query.ts';
 import { captureContext } from '../timers/timers.ts';
 import { dnsFailure } from '../../os/tcp/failures.ts';
+import { PUBLIC } from '../../os/tcp/bindings.ts';
 
 /** An address, as `dns.lookup` gives it. */
 export interface Address {
@@ -45,9 +46,9 @@ export function addressesOf(kernel: Kernel, host: string, wantsIPv6: boolean): A
   if (outage !== null) throw outage;
   const node = nodeOf(kernel, host);
   if (node === null) throw dnsError('ENOTFOUND', 'getaddrinfo', host);
-  const address = addressOf(kernel, node);
+  const address = resolvedAddressOf(host, node);
   if (!wantsIPv6) return [{ address, family: 4 }];
-  return [{ address: node === kernel.self ? '::1' : `::ffff:${address}`, family: 6 }];
+  return [{ address: host === 'localhost' ? '::1' : `::ffff:${address}`, family: 6 }];
 }
 
 const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https' };
@@ -59,7 +60,7 @@ export function serviceOf(
   port: number,
 ): { hostname: string; service: string } {
   const node = nodeOf(kernel, address);
-  const hostname = node === kernel.self ? 'localhost' : kernel.nodes[node ?? -1];
+  const hostname = node !== null && boundHostOf(address) !== PUBLIC ? 'localhost' : kernel.nodes[node ?? -1];
   return { hostname: hostname ?? address, service: SERVICES[port] ?? String(port) };
 }
 
@@ -123,7 +124,7 @@ export class NameServer {
   }
 
   queryA(request: QueryRequest, host: string): number {
-    return this.#query(request, 'queryA', host, (node) => [addressOf(program().kernel, node)]);
+    return this.#query(request, 'queryA', host, (node) => [resolvedAddressOf(host, node)]);
   }
 
   getHostByAddr(request: QueryRequest, address: string): number {

@@ -4,6 +4,7 @@ import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { decodeResponse, encodeQuery } from './messages.ts';
 import type { QueryResult } from './messages.ts';
+import { ANY_ADDRESS } from '../../os/tcp/bindings.ts';
 
 /** A DNS query and the servers to send it to. */
 export interface Query {
@@ -41,7 +42,9 @@ export function queryServers(query: Query, done: (result: QueryResult) => void):
       done('ETIMEOUT');
       return;
     }
-    ports.send(server[0], { kind: 'datagram', connection: 'udp', port: server[1], sender, data });
+    const [node, port] = server;
+    const address = kernel.host.has(node) && { address: ANY_ADDRESS };
+    ports.send(node, { kind: 'datagram', connection: 'udp', port, sender, data, ...address });
     timer = kernel.after(timeoutMs * 1000 * 2 ** round, () => sendAttempt(count + 1), CALLBACK_CALL_OWNER);
   };
   sendAttempt(0);

@@ -1,4 +1,3 @@
-import { fsConstants } from '../../os/linux/constants.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
@@ -8,6 +7,7 @@ import { files, findOrNull } from './lookup.ts';
 import { fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
 import type { Action } from './system-call.ts';
+import { mayChangeOwner } from '../process/process-users.ts';
 
 const statsFor = (node: Inode, isBigInt: boolean): AnyStats =>
   statsOf(node, files().storeOf(node).volume.linkCountOf(node.id), isBigInt);
@@ -23,6 +23,10 @@ const MAX_OWNER_ID = 2 ** 32 - 1;
 function expectOwner(user: unknown, group: unknown): void {
   expectInteger('uid', user, -1, MAX_OWNER_ID);
   expectInteger('gid', group, -1, MAX_OWNER_ID);
+}
+
+function expectOwnIds(ids: readonly unknown[], call: string, path?: string): void {
+  if (!mayChangeOwner(ids.map(Number))) throw systemError('EPERM', call, path);
 }
 
 /** A file's access and modification times, in seconds since the Unix epoch. */
@@ -60,13 +64,8 @@ function statAt(
 export const metadataCalls = withDiskUses({
   access: (path: unknown, mode?: unknown): Action<void> => {
     const at = pathOf(path);
-    const needsExecute = (accessModeOf(mode) & fsConstants.X_OK) !== 0;
-    return () => {
-      const found = files().find('access', at);
-      // `X_OK` needs at least one execute bit.
-      if (needsExecute && found.kind === 'file' && (found.mode & 0o111) === 0)
-        throw systemError('EACCES', 'access', at);
-    };
+    const wanted = accessModeOf(mode);
+    return () => files().expectAccess('access', at, wanted);
   },
   chmod: (path: unknown, mode: unknown): Action<void> => {
     const [at, bits] = [pathOf(path), parseFileMode(mode)];
@@ -75,7 +74,10 @@ export const metadataCalls = withDiskUses({
   chown: (path: unknown, user: unknown, group: unknown): Action<void> => {
     const at = pathOf(path);
     expectOwner(user, group);
-    return () => void files().find('chown', at);
+    return () => {
+      files().find('chown', at);
+      expectOwnIds([user, group], 'chown', at);
+    };
   },
   fchmod: (descriptor: unknown, mode: unknown): Action<void> => {
     const [bits, open] = [parseFileMode(mode), descriptorOf(descriptor)];
@@ -84,7 +86,10 @@ export const metadataCalls = withDiskUses({
   fchown: (descriptor: unknown, user: unknown, group: unknown): Action<void> => {
     expectOwner(user, group);
     const open = descriptorOf(descriptor);
-    return () => void files().inodeOf('fchown', open);
+    return () => {
+      files().inodeOf('fchown', open);
+      expectOwnIds([user, group], 'fchown');
+    };
   },
   fstat: (descriptor: unknown, options: StatOptions = {}): Action<AnyStats> => {
     const isBigInt = options.bigint === true;
@@ -99,7 +104,10 @@ export const metadataCalls = withDiskUses({
   lchown: (path: unknown, user: unknown, group: unknown): Action<void> => {
     const at = pathOf(path);
     expectOwner(user, group);
-    return () => void files().find('lchown', at, 'link');
+    return () => {
+      files().find('lchown', at, 'link');
+      expectOwnIds([user, group], 'lchown', at);
+    };
   },
   lstat: (path: unknown, options?: StatOptions): Action<AnyStats | undefined> =>
     statAt('lstat', 'link', path, options),

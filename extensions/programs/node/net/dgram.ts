@@ -2,7 +2,6 @@ import real from 'node:dgram';
 import { lookup } from '../dns/dns.ts';
 import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { UdpHandle } from './udp-handle.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** The internal state of Node's socket, stored under a symbol. */
 interface State {
@@ -23,7 +22,6 @@ export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
   constructor(given: unknown, listener?: unknown) {
     const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
     super(options.lookup === undefined ? { ...options, lookup } : options, listener);
-    reportIgnoredOptions('dgram.Socket', options);
     const state = Reflect.get(this, findSymbol(this, 'state symbol') ?? '') as State;
     // The real async id would differ between runs.
     Reflect.set(this, findSymbol(this, 'async_id_symbol') ?? '', 1);

@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { isIP, isIPv4 } from 'node:net';
 import type { Server } from 'node:net';
-import { nodeOf } from '../../os/tcp/addresses.ts';
+import { boundHostOf, nodeOf, resolvedAddressOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Connection } from '../../os/tcp/connection.ts';
 import { withCode, invalidType, invalidValue } from '../internal/argument-errors.ts';
@@ -15,7 +15,10 @@ import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
 import { createSocketFile, pathIn, portAt, removeSocketFile } from './unix-socket.ts';
 import type { BlockList } from 'node:net';
 import { isBlocked } from './block-list.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { EVERYWHERE } from '../../os/tcp/bindings.ts';
+import type { Binding } from '../../os/tcp/bindings.ts';
+import { refuseSharing } from './shared-ports.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** A dummy file descriptor, for packages that check whether the server is open. */
 const DESCRIPTOR = 19;
@@ -26,6 +29,8 @@ interface ListenOptions {
   /** The file descriptor of an already open socket to listen on. */
   readonly fd?: number;
   readonly backlog?: number;
+  readonly ipv6Only?: boolean;
+  readonly reusePort?: boolean;
   readonly signal?: AbortSignal;
   readonly readableAll?: boolean;
   readonly writableAll?: boolean;
@@ -116,13 +121,15 @@ interface ServerInternals extends EventEmitter {
 class ServerHandle {
   readonly port: number | string;
   readonly host: string;
+  readonly binding: Binding;
   readonly #onClose: () => void;
   #isReferenced = true;
   readonly fd = DESCRIPTOR;
   /** Writes the server's address into the given object. A Unix domain socket's handle lacks this method. */
   getsockname?: (address: object) => number;
 
-  constructor(port: number | string, host: string, onClose: () => void) {
+  constructor(port: number | string, host: string, binding: Binding, onClose: () => void) {
+    this.binding = binding;
     this.port = port;
     this.host = host;
     this.#onClose = onClose;
@@ -157,7 +164,7 @@ class ServerHandle {
   /** Sets whether the server keeps the program alive. */
   #setReferenced(isReferenced: boolean): void {
     this.#isReferenced = isReferenced;
-    program().kernel.ports.setPortRef(this.port, isReferenced);
+    program().kernel.ports.setPortRef(this.port, isReferenced, this.binding.host);
   }
 }
 
@@ -185,7 +192,10 @@ export class Listener {
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) server.once('listening', listener as () => void);
     this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
-    reportIgnoredOptions('net.Server.listen', options);
+    const flags = {
+      isIpv6Only: options.ipv6Only === true,
+      isShared: currentClusterWorker() !== undefined || (options.reusePort === true && NODE_VERSION >= 22),
+    };
     const { signal } = options;
     const close = (): void => void server.close();
     if (signal?.aborted === true) process.nextTick(close);
@@ -195,16 +205,23 @@ export class Listener {
     const open = options._handle ?? first;
     const attempt = (server._listeningId += 1);
     if (open instanceof ServerHandle) {
-      program().kernel.ports.stopListening(open.port);
-      this.begin(open.port, open.host);
-    } else if (path !== null) this.begin(portAt(path), path, createSocketFile(path, options));
-    else if (options.fd !== undefined) this.begin(0, '', notASocketError());
-    else if (host === undefined || host === '') this.begin(portOf(given), '0.0.0.0');
+      program().kernel.ports.stopListening(open.port, open.binding.host);
+      this.begin(open.port, open.host, open.binding);
+    } else if (path !== null)
+      this.begin(portAt(path), path, { ...flags, ...EVERYWHERE }, createSocketFile(path, options));
+    else if (options.fd !== undefined) this.begin(0, '', EVERYWHERE, notASocketError());
+    else if (host === undefined || host === '')
+      this.begin(portOf(given), '0.0.0.0', { ...flags, ...EVERYWHERE });
     // Node resolves the host first.
     else
       process.nextTick(() => {
         if (Object.is(attempt, server._listeningId))
-          this.begin(portOf(given), host, listenHostError(host, portOf(given)));
+          this.begin(
+            portOf(given),
+            host,
+            { ...flags, host: boundHostOf(host) },
+            listenHostError(host, portOf(given)),
+          );
       });
   }
 
@@ -212,19 +229,24 @@ export class Listener {
    * Binds the port at once, and emits `listening` or `error` in the next tick. A string as `requestedPort` is
    * a Unix domain socket, and `host` is then its path as given. With `listenError`, nothing is bound.
    */
-  private begin(requestedPort: number | string, host: string, listenError: Error | null = null): void {
+  private begin(
+    requestedPort: number | string,
+    host: string,
+    binding: Binding,
+    listenError: Error | null = null,
+  ): void {
     const { server } = this;
     const isAsGiven = isIP(host) !== 0 || typeof requestedPort === 'string';
-    const address = isAsGiven ? host : host === 'localhost' ? '127.0.0.1' : '0.0.0.0';
-    const port = listenError === null ? this.open(requestedPort) : null;
+    const address = isAsGiven ? host : resolvedAddressOf(host, program().kernel.self);
+    const port = listenError === null ? this.open(requestedPort, binding) : null;
     if (port === null) {
       const error = listenError ?? addressInUseError(address, requestedPort);
       publishTo('tracing:net.server.listen:error', { server, error });
       process.nextTick(() => server.emit('error', error));
       return;
     }
-    program().kernel.ports.setBacklog(port, this.backlog);
-    server._handle = new ServerHandle(port, address, () => this.stopListening(port));
+    program().kernel.ports.setBacklog(port, this.backlog, binding.host);
+    server._handle = new ServerHandle(port, address, binding, () => this.stopListening(port, binding));
     if (typeof port === 'string') server._pipeName = host;
     else server._connectionKey = `${isIP(address)}:${address}:${Number(requestedPort)}`;
     if (server._unref) server._handle.unref();
@@ -243,7 +265,7 @@ export class Listener {
    * Binds the port and returns it, or returns null if it is in use. The workers of a cluster share their
    * ports.
    */
-  private open(requestedPort: number | string): number | string | null {
+  private open(requestedPort: number | string, binding: Binding): number | string | null {
     const worker = currentClusterWorker();
     const isAny = worker !== undefined && requestedPort === 0;
     const shared = isAny ? worker.anyPorts[worker.anyPortRequests] : undefined;
@@ -251,7 +273,8 @@ export class Listener {
       (each, inOwn) => this.accept(each, inOwn),
       typeof requestedPort === 'string',
     );
-    const port = program().kernel.ports.listen(shared ?? requestedPort, accept, worker !== undefined);
+    const port = program().kernel.ports.listen(shared ?? requestedPort, accept, binding);
+    if (port === null && worker === undefined) refuseSharing({ ...binding, port: requestedPort }, 'tcp');
     if (port === null || !isAny) return port;
     if (shared === undefined) worker.anyPorts.push(Number(port));
     worker.anyPortRequests += 1;
@@ -306,9 +329,9 @@ export class Listener {
   }
 
   /** Stops accepting connections. Existing ones stay open. */
-  private stopListening(port: number | string): void {
+  private stopListening(port: number | string, { host }: Binding): void {
     const { server } = this;
-    program().kernel.ports.stopListening(port);
+    program().kernel.ports.stopListening(port, host);
     if (typeof port === 'string') removeSocketFile(port);
     program().servers.delete(server);
     currentClusterWorker()?.servers.delete(server);

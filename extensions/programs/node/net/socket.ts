@@ -33,6 +33,7 @@ import { recordError } from '../../runtime/error-origins.ts';
 import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 import { NODE_VERSION } from '../process/version.ts';
+import { destinationOf } from '../../os/tcp/addresses.ts';
 
 /**
  * Simulates `net.Socket` on the simulated network: it ties a stream to a connection, from `connect` to `close`.
@@ -202,7 +203,9 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.#connection?.close();
     watchPools(this.#program, port);
     this.#continueLines?.();
-    const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
+    const host = (target.lookup ? address : target.host) || 'localhost';
+    const destination = destinationOf(kernel, peer, host);
+    const connection = kernel.ports.connect(peer, port, destination, localPort ?? undefined);
     this.#connection = connection;
     const ends = endpointsOf(kernel, connection, address);
     const isBound = kernel.host.has(peer) && /^127\./.test(localAddress);

@@ -1,11 +1,15 @@
 import { isIP, isIPv4 } from 'node:net';
 import { numberForNode } from '../../os/linux/error-numbers.ts';
 import type { NodeIndex } from '../../../../sim/index.ts';
-import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
+import { addressOf, boundHostOf, destinationOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Datagram } from '../../os/tcp/segment.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { captureContext } from '../timers/timers.ts';
+import { PUBLIC } from '../../os/tcp/bindings.ts';
+import { refuseSharing } from './shared-ports.ts';
+import { isOwnAddress } from './socket-target.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
 
 /** The libuv error numbers that the UDP handle returns. */
 const UV_EBADF = numberForNode('EBADF');
@@ -21,6 +25,8 @@ const MAX_BUFFER = 2 ** 22;
 /** The minimum sizes of a UDP socket's receive buffer and send buffer, in bytes. */
 const MIN_BUFFERS = [2304, 4608];
 const MAX_TTL = 255;
+/** The flags of `uv_udp_bind`. Either of `reuse` lets sockets share an address. */
+const BIND = { ipv6Only: 1, reuse: 4 | 256 };
 
 interface Endpoint {
   readonly address: string;
@@ -33,6 +39,11 @@ interface Sender extends Endpoint {
 
 const isMulticast = (address: unknown): boolean =>
   /^(?:22[4-9]|23\d)\.|^ff/i.test(String(address)) && isIP(String(address)) !== 0;
+
+/** Whether an address is one of multicast or broadcast. A socket may be bound to it, although the machine does not have it. */
+const isGroup = (address: string): boolean => isMulticast(address) || address.endsWith('.255');
+
+const hostOf = (address: string): string => (isGroup(address) ? address : boundHostOf(address));
 
 const withFamily = ({ address, port }: Endpoint): Sender => ({
   address,
@@ -59,14 +70,24 @@ export class UdpHandle {
   #keepAliveTimer: Timer | null = null;
   #isReferenced = true;
   #multicastLoopback = true;
+  #mayBroadcast = false;
   readonly #inOwnContext = captureContext('UDPWRAP');
 
-  bind(address: string, port: unknown): number {
+  bind(address: string, port: unknown, flags = 0): number {
     if (this.#local !== null) return UV_EINVAL;
+    if (!isOwnAddress(address) && !isGroup(address)) return UV_EADDRNOTAVAIL;
+    const binding = {
+      host: hostOf(address),
+      isIpv6Only: (flags & BIND.ipv6Only) !== 0,
+      isShared: (flags & BIND.reuse) !== 0,
+    };
     const receive = (from: NodeIndex, message: Datagram): void =>
       this.#inOwnContext(() => this.#receive(from, message));
-    const chosen = this.#owner.kernel.ports.listenForDatagrams(Number(port), receive);
-    if (chosen === null) return UV_EADDRINUSE;
+    const chosen = this.#owner.kernel.ports.listenForDatagrams(Number(port), receive, binding);
+    if (chosen === null) {
+      refuseSharing({ ...binding, port: Number(port) }, 'udp');
+      return UV_EADDRINUSE;
+    }
     this.#local = { address, port: chosen };
     return 0;
   }
@@ -96,7 +117,15 @@ export class UdpHandle {
     const sender = this.#local?.port ?? 0;
     const peer = to === null ? null : nodeOf(kernel, to.address);
     const segment = { kind: 'datagram', connection: 'udp', port: to?.port ?? 0, sender, data } as const;
-    if (peer !== null) kernel.ports.send(peer, segment);
+    if (to !== null && peer !== null) {
+      const destination = destinationOf(kernel, peer, to.address);
+      kernel.ports.send(peer, destination === PUBLIC ? segment : { ...segment, address: destination });
+    } else if (to?.address.endsWith('.255') === true && this.#mayBroadcast)
+      unsupported(
+        'a UDP broadcast',
+        'Use multicast, or send to each node.',
+        Reflect.get(UdpHandle.prototype, 'send'),
+      );
     else if (to !== null && isMulticast(to.address))
       for (const node of kernel.nodes.keys())
         if (node !== kernel.self || this.#multicastLoopback)
@@ -119,7 +148,8 @@ export class UdpHandle {
   }
 
   close(): void {
-    if (this.#local !== null) this.#owner.kernel.ports.stopDatagrams(this.#local.port);
+    if (this.#local !== null)
+      this.#owner.kernel.ports.stopDatagrams(this.#local.port, hostOf(this.#local.address));
     this.#local = null;
   }
 
@@ -169,7 +199,8 @@ export class UdpHandle {
     return this.#set(ttl >= 0 && ttl <= MAX_TTL);
   }
 
-  setBroadcast(): number {
+  setBroadcast(isOn: number): number {
+    this.#mayBroadcast = isOn !== 0;
     return this.#set(true);
   }
 
@@ -223,7 +254,7 @@ export class UdpHandle {
     return at === undefined || (typeof at === 'string' && isIP(at) !== 0);
   }
 
-  #receive(from: NodeIndex, { sender, data, group }: Datagram): void {
+  #receive(from: NodeIndex, { sender, data, group, address: destination }: Datagram): void {
     if (group !== undefined && !this.#groups.has(group)) return;
     const { kernel } = this.#owner;
     // A connected socket receives only from its peer.
@@ -235,7 +266,7 @@ export class UdpHandle {
     const message = Buffer.from(data, 'latin1');
     const address = addressOf(kernel, from);
     const isIPv6Socket = this.#local !== null && !isIPv4(this.#local.address);
-    const own = from === kernel.self ? '::1' : `::ffff:${address}`;
+    const own = destination === '::1' ? '::1' : `::ffff:${address}`;
     this.onmessage?.(
       message.length,
       this,

@@ -24,6 +24,7 @@ import { binding } from './process-bindings.ts';
 import { processUsers } from './process-users.ts';
 import { finalization } from './finalization.ts';
 import { NODE_VERSION } from './version.ts';
+import { MAY, isPermitted } from '../../os/disk/permissions.ts';
 
 const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
@@ -98,6 +99,8 @@ function chdir(directory: unknown): void {
   const kind = sync.statSync(directory, { throwIfNoEntry: false })?.isDirectory();
   if (kind !== true)
     throw systemError(kind === undefined ? 'ENOENT' : 'ENOTDIR', 'chdir', files.directory, directory);
+  if (!isPermitted(files.find('chdir', directory), MAY.EXECUTE))
+    throw systemError('EACCES', 'chdir', files.directory, directory);
   files.directory = files.absolutePath(directory);
 }
 

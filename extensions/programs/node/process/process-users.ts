@@ -5,6 +5,11 @@ export const USER_ID = 1000;
 /** The ids of a machine's users, by name. Each user has a group with the same name and id. */
 const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534 };
 
+/** Whether `chown` succeeds with these ids. All files belong to one user, who may not give them away. */
+export function mayChangeOwner(ids: readonly number[]): boolean {
+  return ids.every((id) => (id | 0) === -1 || id === USER_ID);
+}
+
 const MAX_UINT32 = 2 ** 32 - 1;
 
 /** Validates a user or group argument. @throws if it is neither a valid id nor a name */

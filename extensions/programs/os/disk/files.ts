@@ -13,6 +13,7 @@ import { systemError } from './system-error.ts';
 import type { ErrorCode } from './system-error.ts';
 import { bytesAt } from './volume.ts';
 import type { Change, FileInode, Inode } from './volume.ts';
+import { MAY, isPermitted } from './permissions.ts';
 
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
   fsConstants;
@@ -131,6 +132,8 @@ export class Files {
       throw systemError('EISDIR', call, path);
     if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
     if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
+    if (node === null) this.expectPermitted(location.folder, MAY.WRITE, call, path);
+    else this.expectPermitted(node, permissionsToOpen(flags), call, path);
     if (node?.kind === 'file' && node.projectPath !== undefined)
       this.disk.project?.recordOpen?.(node.projectPath);
     const opened = node ?? this.create(location, 'file', mode);
@@ -269,9 +272,15 @@ export class Files {
     return node;
   }
 
+  /** Implements `access`. `wanted` is a sum of {@link MAY}. */
+  expectAccess(call: string, path: string, wanted: number): void {
+    this.expectPermitted(this.find(call, path), wanted, call, path);
+  }
+
   entriesOf(path: string): readonly (readonly [name: string, node: Inode])[] {
     const folder = this.find('scandir', path);
     if (folder.kind !== 'folder') throw systemError('ENOTDIR', 'scandir', path);
+    this.expectPermitted(folder, MAY.READ, 'scandir', path);
     const store = this.storeOf(folder);
     const { nodes } = store.volume;
     // A relative listing of `/` omits project files: programs list their working directory to find their own output.
@@ -308,6 +317,7 @@ export class Files {
     const location = this.lookUp('rmdir', path, { last: 'entry' });
     const { node } = location;
     if (node === null) throw this.failure('ENOENT', 'rmdir', path);
+    if (location.dots === undefined) this.expectPermitted(location.folder, MAY.WRITE, 'rmdir', path);
     if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
     if (location.dots !== undefined)
       throw systemError(location.dots === '.' ? 'EINVAL' : 'ENOTEMPTY', 'rmdir', path);
@@ -320,6 +330,7 @@ export class Files {
   unlink(path: string): void {
     const location = this.lookUp('unlink', path, { last: 'entry' });
     if (location.node === null) throw this.failure('ENOENT', 'unlink', path);
+    this.expectPermitted(location.folder, MAY.WRITE, 'unlink', path);
     if (location.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
     if (path.endsWith('/')) throw systemError('ENOTDIR', 'unlink', path);
     location.store.change({ kind: 'unlink', ...entryOf(location) });
@@ -339,8 +350,11 @@ export class Files {
     if (from.path.startsWith(`${to.path}/`)) fail('ENOTEMPTY');
     if (from.node.kind !== 'folder' && (path.endsWith('/') || dest.endsWith('/'))) fail('ENOTDIR');
     if (from.node === to.node) return;
+    for (const { folder } of [from, to]) this.expectPermitted(folder, MAY.WRITE, 'rename', path, dest);
     if (from.node.kind === 'folder') {
       if (to.node !== null && to.node.kind !== 'folder') fail('ENOTDIR');
+      // A folder that moves gets another entry `..`.
+      if (from.folder !== to.folder) this.expectPermitted(from.node, MAY.WRITE, 'rename', path, dest);
       if (to.node?.kind === 'folder' && to.node.entries.size > 0) fail('ENOTEMPTY');
     } else if (to.node?.kind === 'folder') fail('EISDIR');
     to.store.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
@@ -394,6 +408,10 @@ export class Files {
     return systemError(code, call, path, dest);
   }
 
+  private expectPermitted(node: Inode, wanted: number, call: string, ...paths: ErrorPaths): void {
+    if (!isPermitted(node, wanted)) throw this.failure('EACCES', call, ...paths);
+  }
+
   private syncFailure(file: string, scope: SyncScope): Error {
     program().kernel.note({ kind: 'fsync-failed', file } satisfies SyncNote);
     return systemError('EIO', scope === 'all' ? 'fsync' : 'fdatasync');
@@ -420,6 +438,7 @@ export class Files {
     const location = this.lookUp(call, path, { errorPaths, last: 'entry' });
     if (location.node !== null) throw this.failure('EEXIST', call, ...errorPaths);
     if (call !== 'mkdir' && path.endsWith('/')) throw this.failure('ENOENT', call, ...errorPaths);
+    this.expectPermitted(location.folder, MAY.WRITE, call, ...errorPaths);
     return location;
   }
 
@@ -429,6 +448,12 @@ export class Files {
     if (found.store.volume.nodes.get(found.node.id) !== found.node) throw systemError('ESTALE', call);
     return found;
   }
+}
+
+function permissionsToOpen(flags: number): number {
+  const access = flags & ACCESS;
+  const writes = access !== O_RDONLY || (flags & O_TRUNC) !== 0;
+  return (access === O_WRONLY ? 0 : MAY.READ) | (writes ? MAY.WRITE : 0);
 }
 
 function entryOf({ folder, name }: ResolvedPath): { readonly folder: number; readonly name: string } {

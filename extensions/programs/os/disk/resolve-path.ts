@@ -2,6 +2,7 @@ import type { Disk } from './disk.ts';
 import type { FileStore } from './file-store.ts';
 import { systemError } from './system-error.ts';
 import type { FolderInode, Inode } from './volume.ts';
+import { MAY, isPermitted } from './permissions.ts';
 
 /** A resolved path: a directory entry and its inode, which is null if the entry does not exist. */
 export interface ResolvedPath {
@@ -28,8 +29,6 @@ export interface ResolveOptions {
   readonly last?: 'target' | 'link' | 'entry';
   /** Set for `O_CREAT`. Such a file is the program's own, and is not taken from its project. */
   readonly createsFile?: boolean;
-  /** Called for each folder in which a name is looked up. It may throw. */
-  readonly onSearch?: (folder: FolderInode) => void;
 }
 
 /** The disks of a program, and its working directory. */
@@ -48,7 +47,7 @@ export function resolvePath(
   { disk, mounts, directory }: Namespace,
   call: string,
   path: string,
-  { errorPaths = [path], last = 'target', createsFile = false, onSearch }: ResolveOptions = {},
+  { errorPaths = [path], last = 'target', createsFile = false }: ResolveOptions = {},
 ): ResolvedPath {
   if (path === '') throw systemError('ENOENT', call, ...errorPaths);
   const { root } = disk.volume;
@@ -60,7 +59,8 @@ export function resolvePath(
   let links = 0;
   for (let name = pending.shift(); name !== undefined; name = pending.shift()) {
     const isLast = pending.length === 0;
-    onSearch?.((trail.at(-1) ?? top).node);
+    if (!isPermitted((trail.at(-1) ?? top).node, MAY.EXECUTE))
+      throw systemError('EACCES', call, ...errorPaths);
     if (name === '.' || name === '..') {
       if (name === '..') trail.pop();
       if (isLast) return { ...(trail.at(-1) ?? top), dots: name };

@@ -13,6 +13,7 @@ import type { Watcher } from '../disk/file-store.ts';
 import { FILE_SYSTEMS } from '../disk/power-loss/disk-models.ts';
 import type { LossRules } from '../disk/power-loss/disk-models.ts';
 import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
+import type { Protocol } from '../tcp/ports.ts';
 
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];
@@ -132,12 +133,13 @@ export class SimulatedHost {
   }
 
   /**
-   * Returns the node on this machine that listens on a port. Undefined if none does, or if the machine is not
+   * Returns the node on this machine that serves an address on a port. Undefined if none does, or if the machine is not
    * shared.
    */
-  listenerOn(port: number | string, protocol: 'tcp' | 'udp'): NodeIndex | undefined {
+  listenerOn(port: number | string, protocol: Protocol, address: string): NodeIndex | undefined {
     if (this.sharedAs === null) return undefined;
-    for (const [node, { kernel }] of this.programs) if (kernel.ports.listensOn(port, protocol)) return node;
+    for (const [node, { kernel }] of this.programs)
+      if (kernel.ports.listensOn(port, protocol, address)) return node;
     return undefined;
   }
 }

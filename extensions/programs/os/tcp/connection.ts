@@ -22,6 +22,8 @@ export interface ConnectionEnd {
   readonly port: number | string;
   /** The port of the client. */
   readonly sender: number;
+  /** The destination that a client's SYN names, unless that is the server's public address. */
+  readonly address?: string;
 }
 
 /**

@@ -1,9 +1,10 @@
 import { isIP } from 'node:net';
 import type { Kernel } from '../../runtime/kernel.ts';
-import { nodeOf } from './addresses.ts';
+import { destinationOf, nodeOf } from './addresses.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import { missingHostHint, missingServerHint } from './missing-server.ts';
 import type { FailureCode } from './transport.ts';
+import { EVERYWHERE, PUBLIC } from './bindings.ts';
 
 const ERRNO: Readonly<Record<FailureCode, number>> = {
   ECONNREFUSED: -111,
@@ -31,10 +32,23 @@ export function systemFailure(
   const syscall = refused ? 'connect' : 'read';
   const where = refused ? ` ${address}:${port}` : '';
   const isMissing = code === 'ECONNREFUSED' && (address === '127.0.0.1' || address === '::1');
-  const hint = isMissing ? missingServerHint(port ?? 0) : '';
+  const elsewhere = code === 'ECONNREFUSED' ? otherAddressHint(address ?? '', port ?? 0) : '';
+  const hint = elsewhere === '' && isMissing ? missingServerHint(port ?? 0) : elsewhere;
   const details = { errno: ERRNO[code], code, syscall, ...(refused ? { address, port } : {}) };
   const error = Object.assign(new Error(`${syscall} ${code}${where}${hint}`), details);
   return refused ? noteUnreached(error) : error;
+}
+
+/** The hint for a refused connection to a port on which only a socket on loopback listens; otherwise empty. */
+function otherAddressHint(address: string, port: number): string {
+  const kernel = currentProgramOrNull()?.kernel;
+  const node = kernel === undefined ? null : nodeOf(kernel, address);
+  if (kernel === undefined || node === null) return '';
+  const server = kernel.host.all.get(node)?.programs.get(node)?.kernel.ports;
+  const hosts = server?.holdersOf({ ...EVERYWHERE, port }, 'tcp').map(({ host }) => host) ?? [];
+  const isOnLoopback = hosts.length > 0 && hosts.every((host) => /^127\.|^::1$/.test(host));
+  if (!isOnLoopback || destinationOf(kernel, node, address) !== PUBLIC) return '';
+  return `: the server listens only on ${hosts.join(' and ')}. Let it listen on 0.0.0.0, or give both programs the same machine`;
 }
 
 /** The error for a host that resolves to no node. */

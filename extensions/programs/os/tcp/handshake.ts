@@ -44,8 +44,8 @@ export class Handshake {
   sendSyn(fail: (code: FailureCode) => void, attempt = 1, offFor: Micros = 0): void {
     this.isBackingOff = attempt > 1;
     if (attempt > 1) this.discardRtt();
-    const { id: connection, peer, port, sender } = this.end;
-    this.link.send(peer, { kind: 'syn', connection, port, sender });
+    const { id: connection, peer, port, sender, address } = this.end;
+    this.link.send(peer, { kind: 'syn', connection, port, sender, ...(address && { address }) });
     const timeout = INITIAL_SYN_TIMEOUT * 2 ** Math.max(0, attempt - 1 - LINEAR_SYN_TIMEOUTS);
     this.timer = this.link.after(timeout, () => {
       const isOff = this.link.isUnresolved?.(peer) === true;

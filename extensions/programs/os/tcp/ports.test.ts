@@ -6,6 +6,7 @@ import { Ports } from './ports.ts';
 import type { Segment } from './segment.ts';
 
 const [SELF, PEER] = [0, 1];
+const SHARED = { host: '::', isShared: true };
 const ignore = (): void => {};
 const syn = (connection: string, port = 80): Segment => ({ kind: 'syn', connection, port, sender: 1 });
 const datagram = (port: number): Segment => ({
@@ -29,6 +30,7 @@ function machine(...draws: number[]) {
       has: (node: number) => node === SELF,
       listenerOn: ignore,
       all: new Map(),
+      programs: new Map(),
       servers: new Set(),
       silentConnections: new Set(),
       lastHeardAt: [],
@@ -66,21 +68,21 @@ it.each(['listen', 'listenForDatagrams'] as const)(
 
 it('shares a port only between different programs that all ask for it', () => {
   const { main, child } = machine();
-  expect({ unshared: main.listen(80, ignore), sharedByChild: child.listen(80, ignore, true) }).toEqual({
+  expect({ unshared: main.listen(80, ignore), sharedByChild: child.listen(80, ignore, SHARED) }).toEqual({
     unshared: 80,
     sharedByChild: null,
   });
   expect({
-    first: main.listen(81, ignore, true),
-    bySameProgram: main.listen(81, ignore, true),
+    first: main.listen(81, ignore, SHARED),
+    bySameProgram: main.listen(81, ignore, SHARED),
     withoutSharing: child.listen(81, ignore),
   }).toEqual({ first: 81, bySameProgram: null, withoutSharing: null });
-  expect(child.listen(81, ignore, true)).toBe(81);
+  expect(child.listen(81, ignore, SHARED)).toBe(81);
 });
 
 it('hands new connections to the programs in turn, and other segments to their owner', () => {
   const { main, child } = machine();
-  for (const each of [main, child]) each.listen(80, ignore, true);
+  for (const each of [main, child]) each.listen(80, ignore, SHARED);
   child.listenForDatagrams(53, ignore);
   const segments: Segment[] = [
     ...['a', 'a', 'b', 'c', 'd', 'e'].map((id) => syn(id)),

@@ -9,6 +9,8 @@ import type { ConnectionUser } from './transport.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
+import { ANY_ADDRESS, Bindings, EVERYWHERE, PUBLIC } from './bindings.ts';
+import type { Bound } from './bindings.ts';
 
 /** Latency of the loopback interface. */
 const LOOPBACK_MICROS = 20;
@@ -24,10 +26,25 @@ const DEFAULT_BACKLOG = 511;
 const MIN_EPHEMERAL_PORT = 32_768;
 const MAX_EPHEMERAL_PORT = 60_999;
 
+/** The protocol of a port. */
+export type Protocol = 'tcp' | 'udp';
+
+interface Listener extends Bound {
+  readonly accept: (connection: Connection) => void;
+  /** The length of the accept queue. */
+  backlog: number;
+  /** Whether the listener keeps the program alive. */
+  isReferenced: boolean;
+}
+
+interface Receiver extends Bound {
+  readonly receive: (from: NodeIndex, message: Datagram) => void;
+}
+
 /** The network ports and TCP connections of one program. */
 export class Ports implements ConnectionHost {
   private readonly kernel: Kernel;
-  private readonly listeners = new Map<number | string, (connection: Connection) => void>();
+  private readonly listeners = new Bindings<Listener>();
   /**
    * The same connections as in `byId`. Only broken ones are removed: one that has closed normally stays, so
    * that it can repeat its last acknowledgement.
@@ -39,21 +56,16 @@ export class Ports implements ConnectionHost {
   private readonly brokenIds = new Set<string>();
   /** The connections that have something to send at the end of the step. */
   private readonly unsettled: Connection[] = [];
-  /** The ports that are shared with other programs of the node, which receive connections round-robin. */
-  private readonly shared = new Set<number | string>();
   /**
-   * This program's rank in that round-robin: the lowest gets the next connection, and becomes the highest.
+   * This program's rank among those that share a port: the lowest gets the next connection, and becomes the highest.
    */
   private turn = 0;
-  /** The ports that do not keep the program alive (`unref`). `openPorts` needs each to be in `listeners`. */
-  private readonly unrefPorts = new Set<number | string>();
   /**
    * The connection that was last found to keep the program alive. It is checked first, because searching all
    * connections is slow.
    */
   private cachedKeepAlive: Connection | undefined;
-  /** The UDP receivers, by port. */
-  private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
+  private readonly datagrams = new Bindings<Receiver>();
   /** The number of `connect` calls so far, from which a connection's id and ephemeral port are derived. */
   private opened = 0;
   /** Whether a new connection waits in a queue, until the program takes it and calls {@link markAccepted}. */
@@ -64,13 +76,11 @@ export class Ports implements ConnectionHost {
   private readonly called = new Set<NodeIndex>();
   /** Whether the next connection that sends data to another machine goes silent. */
   private silencesNext = false;
-  /** The accept queue length of each port that does not use the default. */
-  private readonly backlogs = new Map<number | string, number>();
   /**
-   * For each port, the number of connection requests that arrived at the instant `at`, before the program
+   * For each listener, the number of connection requests that arrived at the instant `at`, before the program
    * could accept any of them.
    */
-  private queue = { at: -1, lengths: new Map<number | string, number>() };
+  private queue = { at: -1, lengths: new Map<Listener, number>() };
   /**
    * The `Ports` of the main program and all its children, even exited ones. They all share this one array.
    */
@@ -183,9 +193,9 @@ export class Ports implements ConnectionHost {
   }
 
   /** Sets the `backlog` of a port; 0 is the default. */
-  setBacklog(port: number | string, backlog: number): void {
-    if (backlog > 0) this.backlogs.set(port, backlog);
-    else this.backlogs.delete(port);
+  setBacklog(port: number | string, backlog: number, host = EVERYWHERE.host): void {
+    const listener = this.listeners.at(port, host);
+    if (listener !== undefined) listener.backlog = backlog > 0 ? backlog : DEFAULT_BACKLOG;
   }
 
   random(upperBound: number): number {
@@ -198,7 +208,7 @@ export class Ports implements ConnectionHost {
     kernel.tap?.sent(segment);
     recordSender(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
-    const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
+    const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp', segment.address);
     if (to !== kernel.self) {
       kernel.send(to, segment);
       return;
@@ -230,10 +240,14 @@ export class Ports implements ConnectionHost {
   }
 
   private expects(segment: Segment): boolean {
-    if (segment.kind === 'datagram') return this.datagrams.has(segment.port);
+    if (segment.kind === 'datagram') return this.receiverFor(segment) !== undefined;
     return segment.kind === 'syn'
-      ? this.listeners.has(segment.port)
+      ? this.listeners.serving(segment.port, segment.address ?? PUBLIC) !== undefined
       : this.endsOn(segment.to).has(segment.connection);
+  }
+
+  private receiverFor({ port, address = PUBLIC, group }: Datagram): Receiver | undefined {
+    return this.datagrams.serving(port, group === undefined ? address : ANY_ADDRESS);
   }
 
   settleLater(connection: Connection): void {
@@ -257,72 +271,93 @@ export class Ports implements ConnectionHost {
 
   /**
    * Listens on a port: 0 picks a free one, and a string is the path of a Unix domain socket. Returns the
-   * port, or null if it is in use. If `isShared` is set, other programs that also set it may listen on the
-   * same port.
+   * port, or null if the address is in use. Only the programs of one node can share an address, and they get its
+   * connections in turn.
    */
   listen(
     port: number | string,
     accept: (connection: Connection) => void,
-    isShared = false,
+    binding = EVERYWHERE,
   ): number | string | null {
-    let chosen = port;
-    while (chosen === 0 || (port === 0 && this.isTaken(chosen)))
-      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
-    const isOthers = isShared && !this.listeners.has(chosen);
-    if (this.family.some((each) => each.listeners.has(chosen) && !(isOthers && each.shared.has(chosen))))
-      return null;
-    if ((this.kernel.host.listenerOn(chosen, 'tcp') ?? this.kernel.self) !== this.kernel.self) return null;
-    if (isShared) this.shared.add(chosen);
-    this.listeners.set(chosen, accept);
+    const bound = { ...binding, port: port === 0 ? this.freePort('tcp') : port };
+    const mayShare = (holder: Bound): boolean =>
+      bound.isShared === true &&
+      holder.isShared === true &&
+      this.family.some((each) => each !== this && each.listeners.at(holder.port, holder.host) === holder);
+    if (!this.holdersOf(bound, 'tcp').every(mayShare)) return null;
+    this.listeners.add({ ...bound, accept, backlog: DEFAULT_BACKLOG, isReferenced: true });
     this.history.hasListened = true;
     this.kernel.host.servers.add(this.kernel.self);
-    return chosen;
+    return bound.port;
   }
 
   /** The TCP port on which the program has been listening longest, or null if there is none. */
   get first(): number | null {
-    for (const port of this.listeners.keys()) if (typeof port === 'number') return port;
+    for (const { port } of this.listeners.all) if (typeof port === 'number') return port;
     return null;
   }
 
-  /** Binds a UDP port; 0 picks a free one. Returns the port; null if it is taken. */
-  listenForDatagrams(port: number, receive: (from: NodeIndex, message: Datagram) => void): number | null {
-    const isTaken = (each: number): boolean => this.isTaken(each, 'udp');
-    let chosen = port;
-    while (chosen === 0 || (port === 0 && isTaken(chosen)))
-      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
-    if (isTaken(chosen)) return null;
-    this.datagrams.set(chosen, receive);
-    return chosen;
+  /** Binds a UDP port; 0 picks a free one. Returns the port; null if the address is in use. */
+  listenForDatagrams(port: number, receive: Receiver['receive'], binding = EVERYWHERE): number | null {
+    const bound = { ...binding, port: port === 0 ? this.freePort('udp') : port };
+    if (this.holdersOf(bound, 'udp').length > 0) return null;
+    this.datagrams.add({ ...bound, receive });
+    return bound.port;
   }
 
-  stopDatagrams(port: number): void {
-    this.datagrams.delete(port);
+  stopDatagrams(port: number, host = EVERYWHERE.host): void {
+    this.datagrams.remove(port, host);
+  }
+
+  /** Draws an ephemeral port that no socket of the machine has. */
+  freePort(protocol: Protocol): number {
+    for (;;) {
+      const port = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
+      if (!this.isTaken(port, protocol)) return port;
+    }
+  }
+
+  /** The sockets of the machine that serve an address which a new one would serve too. */
+  holdersOf(wanted: Bound, protocol: Protocol): readonly Bound[] {
+    const { host, self } = this.kernel;
+    const neighbours = [...host.programs].filter(([node]) => node !== self);
+    return [this, ...neighbours.map(([, { kernel }]) => kernel.ports)]
+      .flatMap(({ family }) => family)
+      .flatMap((each): readonly Bound[] => each.socketsOf(protocol).overlapping(wanted));
   }
 
   /** Returns whether any program on this machine listens on a port. */
-  isTaken(port: number | string, protocol: 'tcp' | 'udp' = 'tcp'): boolean {
-    return this.listensOn(port, protocol) || this.kernel.host.listenerOn(port, protocol) !== undefined;
-  }
-
-  /** Returns whether a program of this node listens on a port. */
-  listensOn(port: number | string, protocol: 'tcp' | 'udp'): boolean {
-    return this.family.some(({ listeners, datagrams }) =>
-      protocol === 'tcp' ? listeners.has(port) : datagrams.has(Number(port)),
+  isTaken(port: number | string, protocol: Protocol = 'tcp'): boolean {
+    return (
+      this.listensOn(port, protocol) || this.kernel.host.listenerOn(port, protocol, ANY_ADDRESS) !== undefined
     );
   }
 
+  /** Returns whether a program of this node listens on a port, and serves an address there. */
+  listensOn(port: number | string, protocol: Protocol, address = ANY_ADDRESS): boolean {
+    return this.family.some((each) => each.socketsOf(protocol).serving(port, address) !== undefined);
+  }
+
+  private socketsOf(protocol: Protocol): Bindings<Listener> | Bindings<Receiver> {
+    return protocol === 'tcp' ? this.listeners : this.datagrams;
+  }
+
   /**
-   * Returns the node that receives traffic for a port on `node`'s machine: `node` itself, unless another node
-   * on the same machine listens on that port.
+   * Returns the node that receives traffic for an address on `node`'s machine: `node` itself, unless another node
+   * on the same machine listens there.
    */
-  private listenerAt(node: NodeIndex, port: number | string, protocol: 'tcp' | 'udp'): NodeIndex {
-    return this.kernel.host.all.get(node)?.listenerOn(port, protocol) ?? node;
+  private listenerAt(
+    node: NodeIndex,
+    port: number | string,
+    protocol: Protocol,
+    address = PUBLIC,
+  ): NodeIndex {
+    return this.kernel.host.all.get(node)?.listenerOn(port, protocol, address) ?? node;
   }
 
   /** Number of listening ports that keep the program alive. */
   get openPorts(): number {
-    return this.listeners.size - this.unrefPorts.size;
+    return this.listeners.all.reduce((count, { isReferenced }) => count + Number(isReferenced), 0);
   }
 
   /** Number of connections that keep the program alive. */
@@ -347,25 +382,26 @@ export class Ports implements ConnectionHost {
     return this.openPorts > 0 || this.cachedKeepAlive?.keepsProgramAlive === true;
   }
 
-  stopListening(port: number | string): void {
-    this.listeners.delete(port);
-    this.shared.delete(port);
-    this.unrefPorts.delete(port);
+  stopListening(port: number | string, host = EVERYWHERE.host): void {
+    this.listeners.remove(port, host);
   }
 
   /** Sets whether a listening port keeps the program alive. */
-  setPortRef(port: number | string, isReferenced: boolean): void {
-    if (isReferenced) this.unrefPorts.delete(port);
-    else this.unrefPorts.add(port);
+  setPortRef(port: number | string, isReferenced: boolean, host = EVERYWHERE.host): void {
+    const listener = this.listeners.at(port, host);
+    if (listener !== undefined) listener.isReferenced = isReferenced;
   }
 
   /**
-   * Opens a connection to a node. `own` is the client's local port; by default it is the next ephemeral one.
+   * Opens a connection to an address on a node's machine, which `destinationOf` gives. `own` is the client's local port; by
+   * default it is the next ephemeral one.
    */
-  connect(target: NodeIndex, named: number | string, own?: number): Connection {
+  connect(target: NodeIndex, named: number | string, destination = ANY_ADDRESS, own?: number): Connection {
     const isUnused = this.kernel.host.has(target) && !this.isTaken(named);
-    const [node, port] = (isUnused ? forwardedFrom(this.kernel.out, named) : null) ?? [target, named];
-    const peer = this.listenerAt(node, port, 'tcp');
+    const forwarded = isUnused ? forwardedFrom(this.kernel.out, named) : null;
+    const [node, port] = forwarded ?? [target, named];
+    const address = forwarded === null ? destination : PUBLIC;
+    const peer = this.listenerAt(node, port, 'tcp', address);
     const { incarnation } = this.kernel;
     this.opened += 1;
     this.called.add(peer);
@@ -374,7 +410,14 @@ export class Ports implements ConnectionHost {
     const sender =
       own ??
       MIN_EPHEMERAL_PORT + ((incarnation + this.opened) % (MAX_EPHEMERAL_PORT - MIN_EPHEMERAL_PORT + 1));
-    const connection = new Connection(this, { id, side: 'client', peer, port, sender });
+    const connection = new Connection(this, {
+      id,
+      side: 'client',
+      peer,
+      port,
+      sender,
+      ...(address !== PUBLIC && { address }),
+    });
     this.add(connection);
     connection.open();
     return connection;
@@ -386,8 +429,8 @@ export class Ports implements ConnectionHost {
     recordReceipt(segment);
     this.kernel.host.lastHeardAt[from] = this.now;
     if (segment.kind === 'datagram') {
-      const receiver = this.datagrams.get(segment.port);
-      receiver?.(from, segment);
+      const receiver = this.receiverFor(segment);
+      receiver?.receive(from, segment);
       return receiver !== undefined;
     }
     if (segment.kind === 'syn') {
@@ -412,15 +455,15 @@ export class Ports implements ConnectionHost {
    * Closes an exited program's ports and connections. These set new timers, so the old ones must go first.
    */
   closeAll(): void {
-    this.listeners.clear();
-    this.datagrams.clear();
-    this.unrefPorts.clear();
+    this.listeners.all = [];
+    this.datagrams.all = [];
     for (const connection of [...this.connections]) connection.orphan(this);
   }
 
   /** Releases everything after the run. */
   dispose(): void {
-    for (const each of [this.connections, this.byId.client, this.byId.server, this.listeners]) each.clear();
+    for (const each of [this.connections, this.byId.client, this.byId.server]) each.clear();
+    this.listeners.all = [];
     this.cachedKeepAlive = undefined;
   }
 
@@ -438,9 +481,10 @@ export class Ports implements ConnectionHost {
     for (const id of brokenIds) this.brokenIds.add(id);
   }
 
-  private accept(from: NodeIndex, { connection: id, port, sender }: Segment & { kind: 'syn' }): void {
+  private accept(from: NodeIndex, syn: Segment & { kind: 'syn' }): void {
+    const { connection: id, port, sender, address = PUBLIC } = syn;
     if (this.brokenIds.has(id)) return;
-    const listener = this.listeners.get(port);
+    const listener = this.listeners.serving(port, address);
     if (listener === undefined) {
       this.sendReset(from, id, 'client');
       return;
@@ -448,12 +492,12 @@ export class Ports implements ConnectionHost {
     // A duplicate SYN means that the SYN-ACK was lost.
     const opened = this.byId.server.get(id);
     if (opened !== undefined) opened.discardHandshakeRtt();
-    else if (this.overflows(port)) return;
+    else if (this.overflows(listener)) return;
     else {
       if (!this.queuesConnections) this.markAccepted();
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
       this.add(connection);
-      connection.use({ ...PLACEHOLDER_USER, connected: () => listener(connection) });
+      connection.use({ ...PLACEHOLDER_USER, connected: () => listener.accept(connection) });
       if (from !== this.kernel.self) connection.awaitHandshake();
     }
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
@@ -465,11 +509,11 @@ export class Ports implements ConnectionHost {
    * Counts a connection request, and returns whether Linux would drop it. Requests that wait for a busy or paused program are all
    * handled at one instant, and the accept queue has room for one more than its backlog.
    */
-  private overflows(port: number | string): boolean {
+  private overflows(listener: Listener): boolean {
     if (this.queue.at !== this.now) this.queue = { at: this.now, lengths: new Map() };
-    const length = this.queue.lengths.get(port) ?? 0;
-    this.queue.lengths.set(port, length + 1);
-    return length > (this.backlogs.get(port) ?? DEFAULT_BACKLOG);
+    const length = this.queue.lengths.get(listener) ?? 0;
+    this.queue.lengths.set(listener, length + 1);
+    return length > listener.backlog;
   }
 
   private sendReset(from: NodeIndex, id: string, to: 'client' | 'server'): void {

@@ -9,6 +9,8 @@ export type Segment =
       readonly connection: string;
       readonly port: number | string;
       readonly sender: number;
+      /** The destination on the server's machine, unless that is its public address. */
+      readonly address?: string;
     }
   | (End & { readonly kind: 'syn-ack' })
   | (End & { readonly kind: 'rst' })
@@ -37,6 +39,8 @@ export interface Datagram {
   readonly connection: 'udp';
   readonly port: number;
   readonly sender: number;
+  /** The destination on the receiver's machine, unless that is its public address. */
+  readonly address?: string;
   readonly group?: string;
   readonly data: string;
 }

@@ -17,6 +17,7 @@ import { openRequests } from './abandon.ts';
 import { earlierResponsesOf } from './earlier-responses.ts';
 import { TOO_MANY_CALLS, admitCall, closeCall } from './open-calls.ts';
 import { MILLISECOND, microsOfText } from '../../../../sim/index.ts';
+import { LOCALHOST } from '../../os/tcp/bindings.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
@@ -126,6 +127,13 @@ function getExportedFunction(call: string): AnyFunction {
   throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
 }
 
+/** The origin of the program's first server. */
+function ownOrigin(): string {
+  const { ports, name } = program().kernel;
+  const port = ports.first ?? 80;
+  return `http://${ports.first === null || ports.listensOn(port, 'tcp', LOCALHOST) ? 'localhost' : name}:${port}`;
+}
+
 async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; body: unknown }> {
   const { url, headers = {}, json, body } = request;
   const timeout = timeoutMsOf(request);
@@ -133,7 +141,7 @@ async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; 
   const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
   const open = openRequests.get().add(controller);
   try {
-    const own = `http://localhost:${program().kernel.ports.first ?? 80}`;
+    const own = ownOrigin();
     const response = await fetchWithCookies(
       program().httpSession?.jar ?? null,
       url.startsWith('/') ? `${own}${url}` : url,

@@ -1,4 +1,4 @@
-import { USER_ID } from '../../../node/process/process-users.ts';
+import { mayChangeOwner } from '../../../node/process/process-users.ts';
 import type { Inode } from '../../../os/disk/volume.ts';
 import { onDisk } from '../call.ts';
 import type { Calls, Pending, Result } from '../call.ts';
@@ -8,38 +8,23 @@ import { ERRNO, errnoOf, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
 import { AT_FDCWD, pathAt, pathOfFolder } from './paths.ts';
-import { MAY, expectPermissions } from './permissions.ts';
-import type { Needs } from './permissions.ts';
+import { MAY } from '../../../os/disk/permissions.ts';
+import { resolvePath } from '../../../os/disk/resolve-path.ts';
 import { writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
 
 const AT_SYMLINK_NOFOLLOW = 0x100;
 const AT_REMOVEDIR = 0x200;
 const RENAME_NOREPLACE = 1;
-const [ADDS, REMOVES, REPLACES] = (['absent', 'present', 'always'] as const).map((changesFolder): Needs => ({
-  last: 'entry',
-  changesFolder,
-}));
 /** The nanoseconds that stand for the current time, and for no change, in `utimensat`. */
 const [UTIME_NOW, UTIME_OMIT] = [2 ** 30 - 1, 2 ** 30 - 2];
 
-/** Returns the result of a change of owner. All files belong to one user, who may not give them away. */
+/** Returns the result of a change of owner. */
 export function changeOwner(user: number, group: number): number {
-  return [user, group].every((id) => (id | 0) === -1 || id === USER_ID) ? 0 : ERRNO.EPERM;
+  return mayChangeOwner([user, group]) ? 0 : ERRNO.EPERM;
 }
 
 function lastOf(flags: number): 'target' | 'link' {
   return (flags & AT_SYMLINK_NOFOLLOW) === 0 ? 'target' : 'link';
-}
-
-function needsOfOpen(flags: number): Needs {
-  const access = flags & O.ACCMODE;
-  const isExclusive = (flags & O.CREAT) !== 0 && (flags & O.EXCL) !== 0;
-  const [reads, writes] = [access !== O.WRONLY, access !== O.RDONLY || (flags & O.TRUNC) !== 0];
-  return {
-    last: isExclusive || (flags & O.NOFOLLOW) !== 0 ? 'link' : 'target',
-    onFile: isExclusive ? 0 : (reads ? MAY.READ : 0) | (writes ? MAY.WRITE : 0),
-    ...((flags & O.CREAT) !== 0 && { changesFolder: 'absent' }),
-  };
 }
 
 /** The system calls that take a path. */
@@ -48,15 +33,21 @@ export function pathCalls(process: LinuxProcess): Calls {
   const { files } = running;
   const read = (action: () => number | void): Pending => onDisk('read', action);
   const change = (action: () => number | void): Pending => onDisk('change', action);
-  const path = (folder: number, pointer: number, needs?: Needs): string => {
+  const path = (folder: number, pointer: number): string => {
     const found = pathAt(process, folder, pointer);
-    expectPermissions(files, found, needs);
+    try {
+      // This brings a file of the module onto the disk, so that `O_CREAT` does not replace it with an empty one.
+      resolvePath(files, 'access', found);
+    } catch (error) {
+      // The call itself reports an error of the disk.
+      errnoOf(error);
+    }
     return found;
   };
   const find = (call: string, at: string, flags = 0): Inode => files.find(call, at, lastOf(flags));
   const enter = (folder: string): void => {
     if (find('chdir', folder).kind !== 'folder') fail(ERRNO.ENOTDIR);
-    expectPermissions(files, folder, { onFile: MAY.EXECUTE });
+    files.expectAccess('chdir', folder, MAY.EXECUTE);
     files.directory = files.realPath(folder);
   };
   const exists = (at: string): boolean => {
@@ -70,7 +61,7 @@ export function pathCalls(process: LinuxProcess): Calls {
     if ((flags & ~RENAME_NOREPLACE) !== 0)
       return process.unsimulated(`renameat2 with the flags ${flags}`, ERRNO.EINVAL);
     return change(() => {
-      const [source, target] = [path(fromFolder, from, REMOVES), path(toFolder, to, REPLACES)];
+      const [source, target] = [path(fromFolder, from), path(toFolder, to)];
       if (flags === RENAME_NOREPLACE && exists(source) && exists(target)) fail(ERRNO.EEXIST);
       files.rename(source, target);
     });
@@ -96,27 +87,25 @@ export function pathCalls(process: LinuxProcess): Calls {
       if ((flags & (O.PATH | O.TMPFILE)) !== 0)
         return process.unsimulated('open with O_PATH or O_TMPFILE', ERRNO.EOPNOTSUPP);
       return onDisk((flags & (O.CREAT | O.TRUNC)) === 0 ? 'read' : 'change', () =>
-        descriptors.add(new DiskFile(process, path(folder, name, needsOfOpen(flags)), flags, mode)),
+        descriptors.add(new DiskFile(process, path(folder, name), flags, mode)),
       );
     },
     newfstatat(folder, name, into, flags) {
       const device = devices.get(memory.text(name));
       if (device !== undefined) return writeSpecialStatus(process, new Device(0, device).type, into);
-      return read(() =>
-        writeStatus(process, find('stat', path(folder, name, { last: lastOf(flags) }), flags), into),
-      );
+      return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
     },
     statfs: (name, into) =>
       read(() => {
         find('statfs', path(AT_FDCWD, name));
         return writeDiskStatus(process, into);
       }),
-    faccessat: (folder, name, mode) => read(() => void find('access', path(folder, name, { onFile: mode }))),
+    faccessat: (folder, name, mode) => read(() => files.expectAccess('access', path(folder, name), mode)),
     readlinkat(folder, name, into, size) {
       const put = (target: string): number => Buffer.from(target).copy(memory.slice(into, size));
       if (memory.text(name) === '/proc/self/exe') return put(running.invocation.file);
       return read(() => {
-        const node = find('readlink', path(folder, name, { last: 'link' }), AT_SYMLINK_NOFOLLOW);
+        const node = find('readlink', path(folder, name), AT_SYMLINK_NOFOLLOW);
         return node.kind === 'link' ? put(node.target) : ERRNO.EINVAL;
       });
     },
@@ -127,25 +116,25 @@ export function pathCalls(process: LinuxProcess): Calls {
     chdir: (name) => read(() => enter(path(AT_FDCWD, name))),
     fchdir: (folder) => read(() => enter(pathOfFolder(process, folder))),
     mkdirat: (folder, name, mode) =>
-      change(() => files.makeFolder(path(folder, name, ADDS), mode & 0o1777 & ~files.umask)),
+      change(() => files.makeFolder(path(folder, name), mode & 0o1777 & ~files.umask)),
     unlinkat: (folder, name, flags) =>
       change(() =>
         (flags & AT_REMOVEDIR) === 0
-          ? files.unlink(path(folder, name, REMOVES))
-          : files.removeFolder(path(folder, name, REMOVES)),
+          ? files.unlink(path(folder, name))
+          : files.removeFolder(path(folder, name)),
       ),
     symlinkat: (target, folder, name) =>
-      change(() => files.makeLink(memory.text(target), path(folder, name, ADDS))),
+      change(() => files.makeLink(memory.text(target), path(folder, name))),
     linkat: (fromFolder, from, toFolder, to, flags) =>
       flags === 0
-        ? change(() => files.link(path(fromFolder, from, { last: 'link' }), path(toFolder, to, ADDS)))
+        ? change(() => files.link(path(fromFolder, from), path(toFolder, to)))
         : process.unsimulated(`linkat with the flags ${flags}`, ERRNO.EINVAL),
     renameat: (fromFolder, from, toFolder, to) => rename(fromFolder, from, toFolder, to, 0),
     renameat2: rename,
     truncate(name, size) {
       if (size < 0) return ERRNO.EINVAL;
       return change(() => {
-        const file = new DiskFile(process, path(AT_FDCWD, name, { onFile: MAY.WRITE }), O.WRONLY, 0);
+        const file = new DiskFile(process, path(AT_FDCWD, name), O.WRONLY, 0);
         file.retain();
         try {
           file.resize(size);

@@ -4,9 +4,7 @@ import type { Kernel } from '../../../runtime/kernel.ts';
 import { ANY_HOST, overlap, serves } from './address.ts';
 import type { Address } from './address.ts';
 import type { Socket } from './socket.ts';
-
-/** The range of `net.ipv4.ip_local_port_range`. */
-const EPHEMERAL_PORTS = [32_768, 60_999] as const;
+import { EVERYWHERE } from '../../../os/tcp/bindings.ts';
 
 /** The addresses of a connection, as the side that accepts it sees them. */
 export interface Ends {
@@ -20,8 +18,8 @@ export interface Listener extends Pick<Socket, 'family' | 'name' | 'options'> {
 }
 
 /**
- * The listening TCP sockets of a process. The simulated machine has one listener for each port and carries no addresses in
- * its packets, so this class chooses among the sockets that share a port.
+ * The listening TCP sockets of a process. The process has one listener of the machine for each port, and
+ * this class chooses among the sockets that share a port.
  */
 export class BoundPorts {
   private readonly kernel: Kernel;
@@ -34,10 +32,7 @@ export class BoundPorts {
   }
 
   freePort(): number {
-    for (;;) {
-      const port = this.kernel.random.int(...EPHEMERAL_PORTS);
-      if (!this.kernel.ports.isTaken(port)) return port;
-    }
+    return this.kernel.ports.freePort('tcp');
   }
 
   /** Whether a socket cannot have an address, because another one listens there. */
@@ -59,18 +54,33 @@ export class BoundPorts {
   }
 
   listen(socket: Listener, port: number | string, backlog: number): void {
-    const others = this.listeners.get(port) ?? [];
-    if (others.length === 0) this.kernel.ports.listen(port, (connection) => this.accept(connection));
-    this.kernel.ports.setBacklog(port, backlog);
-    this.listeners.set(port, [...others, socket]);
+    this.setListeners(port, [...(this.listeners.get(port) ?? []), socket]);
+    this.kernel.ports.setBacklog(port, backlog, this.hostOf(port));
   }
 
   stopListening(socket: Listener, port: number | string): void {
-    const others = (this.listeners.get(port) ?? []).filter((each) => each !== socket);
-    this.listeners.set(port, others);
-    if (others.length > 0) return;
-    this.listeners.delete(port);
-    this.kernel.ports.stopListening(port);
+    this.setListeners(
+      port,
+      (this.listeners.get(port) ?? []).filter((each) => each !== socket),
+    );
+  }
+
+  private setListeners(port: number | string, sockets: Listener[]): void {
+    const { ports } = this.kernel;
+    ports.stopListening(port, this.hostOf(port));
+    if (sockets.length === 0) {
+      this.listeners.delete(port);
+      return;
+    }
+    this.listeners.set(port, sockets);
+    ports.listen(port, (connection) => this.accept(connection), { host: this.hostOf(port) });
+  }
+
+  /** The host of the machine's listener for a port. It is a loopback address if other machines reach none of the sockets. */
+  private hostOf(port: number | string): string {
+    const own = publicAddressOf(this.kernel.self);
+    const isPublic = this.listeners.get(port)?.some((each) => serves(each, each.name.host, own));
+    return isPublic === true ? EVERYWHERE.host : '127.0.0.1';
   }
 
   private accept(connection: Connection): void {
@@ -81,8 +91,8 @@ export class BoundPorts {
     };
     this.ownEnds.delete(id);
     const all = this.listeners.get(port) ?? [];
-    // As for a Node program, other machines reach a port even if it is bound to the loopback address alone.
     const fitting = all.filter((each) => serves(each, each.name.host, ends.local));
+    // If none fits, the peer is a client that reaches loopback through a proxy.
     const listener = fitting.find(({ name }) => name.host !== ANY_HOST) ?? fitting[0] ?? all[0];
     if (listener === undefined) connection.reset();
     else listener.enqueue(connection, ends);

@@ -54,9 +54,7 @@ export class DatagramPorts {
     if (group !== undefined) return;
     const [bytes, own] = [Buffer.from(data, 'latin1'), publicAddressOf(this.kernel.self)];
     const sender = { host: publicAddressOf(from), port: senderPort };
-    // As for a Node program, other machines reach a port even if it is bound to the loopback address alone.
-    if (!this.deliver(bytes, sender, { host: own, port }))
-      this.closest(sender, port, () => true)?.enqueue(bytes, sender, own);
+    this.deliver(bytes, sender, { host: own, port });
   }
 
   /** Among the sockets that fit, a connected one comes first, then one with its own address, and then the newest. */

@@ -1,4 +1,4 @@
-import { nodeOf, publicAddressOf } from '../../../os/tcp/addresses.ts';
+import { nodeOf, publicAddressOf, resolvedAddressOf } from '../../../os/tcp/addresses.ts';
 import { dnsFailure, hostNotFound } from '../../../os/tcp/failures.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 
@@ -32,8 +32,7 @@ export function nameImports({
         if (!RESERVED_NAME.test(name)) missing.add(`the host ${name}`);
         return UNKNOWN;
       }
-      // Members of a cluster resolve their own name to advertise it, so it must not yield the loopback address.
-      store(name === 'localhost' ? '127.0.0.1' : publicAddressOf(node), into);
+      store(resolvedAddressOf(name, node), into);
       return FOUND;
     },
   };

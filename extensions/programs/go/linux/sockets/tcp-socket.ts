@@ -10,6 +10,7 @@ import type { Address, Family } from './address.ts';
 import type { BoundPorts, Ends } from './bound-ports.ts';
 import { ConnectionSocket, RECEIVE_BUFFER_BYTES } from './socket.ts';
 import type { Directions } from './socket.ts';
+import { ANY_ADDRESS, PUBLIC } from '../../../os/tcp/bindings.ts';
 
 /** The most that one call writes, so that a large write waits while the peer does not read. */
 const MAX_WRITE_BYTES = 65_536;
@@ -85,7 +86,7 @@ export class TcpSocket extends ConnectionSocket implements ConnectionUser {
     const isOwn = route.node === this.kernel.self;
     if (isOwn && this.ports.refuses({ host: route.to, port })) return ERRNO.ECONNREFUSED;
     const own = this.local === null ? undefined : Number(this.local.port);
-    const connection = this.kernel.ports.connect(route.node, port, own);
+    const connection = this.kernel.ports.connect(route.node, port, isOwn ? ANY_ADDRESS : PUBLIC, own);
     if (isOwn && connection.isLocal)
       this.ports.rememberOwn(connection, { local: route.to, peer: route.from });
     this.local = { host: route.from, port: connection.sender };

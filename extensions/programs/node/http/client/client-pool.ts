@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { SECOND } from '../../../../../sim/index.ts';
 import type { Kernel } from '../../../runtime/kernel.ts';
-import { addressOf, nodeOf } from '../../../os/tcp/addresses.ts';
+import { addressOf, destinationOf, nodeOf } from '../../../os/tcp/addresses.ts';
 import { nodeKeepAlive } from '../../../os/tcp/keep-alive.ts';
 import { dnsFailure, hostNotFound, systemFailure } from '../../../os/tcp/failures.ts';
 import { connect as connectSecurely } from '../../tls/tls.ts';
@@ -53,7 +53,9 @@ export class ClientPool {
   }
 
   /** Sends a request and returns its connection. If the host does not resolve, fails the exchange and returns null. */
-  send({ protocol, hostname: host, port: given }: URL, exchange: Exchange): ClientConnection | null {
+  send({ protocol, hostname, port: given }: URL, exchange: Exchange): ClientConnection | null {
+    // A URL has an IPv6 address in brackets.
+    const host = hostname.startsWith('[') ? hostname.slice(1, -1) : hostname;
     const isSecure = protocol === 'https:';
     const port = Number(given || (isSecure ? 443 : 80));
     const server = `${protocol}//${host}:${port}`;
@@ -78,7 +80,7 @@ export class ClientPool {
       failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
     };
     if (!isSecure) {
-      const plain = kernel.ports.connect(peer, port);
+      const plain = kernel.ports.connect(peer, port, destinationOf(kernel, peer, host));
       plain.keepAlive(FETCH_KEEP_ALIVE);
       return new ClientConnection(owner, plain);
     }
