@@ -13,6 +13,7 @@ const ALLOWED_IMPORTS = {
     modules: ['sim', 'sim/format', 'reports', 'platform'],
     packages: [
       'acorn',
+      'cjs-module-lexer',
       'bson',
       'esbuild',
       'escape-string-regexp',
@@ -37,6 +38,7 @@ const ALLOWED_IMPORTS = {
     packages: [
       '@exodus/bytes',
       'acorn',
+      'cjs-module-lexer',
       'dotenv',
       'esbuild',
       'oxc-parser',

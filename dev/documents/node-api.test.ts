@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { asCode } from '../../extensions/programs/compatibility/testing/compatibility-table.ts';
 import { API_TABLE, treatmentsOf } from '../../extensions/programs/node/api/api-table.ts';
-import { IGNORED_OPTIONS } from '../../extensions/programs/node/api/ignored-options.ts';
+import { REFUSED_OPTIONS } from '../../extensions/programs/node/api/refused-options.ts';
 import { NORMALISATIONS } from '../../extensions/programs/node/api/normalisations.ts';
 import { simulatedModules } from '../../extensions/programs/node/modules.ts';
 import { unsupportedModuleHints } from '../../extensions/programs/node/unsupported/modules.ts';
@@ -51,13 +51,13 @@ ${tableOf(['object', 'members'], refusedMembers)}
 
 Signatures with ML-DSA and SLH-DSA, and new SLH-DSA keys, are refused, because their randomness cannot follow from the seed.
 
-## Ignored options
+## Refused options
 
-These options have no effect, and the report warns of each one that a program sets. It also warns of an option of the \`node\` command that changes behaviour, such as \`--permission\`.
+Setting one of these options ends the run with exit code 3, unless it only raises a limit. An option of the \`node\` command that changes behaviour and is not simulated, such as \`--permission\`, is refused before any run.
 
 ${tableOf(
   ['API', 'options'],
-  Object.entries(IGNORED_OPTIONS).map(([api, options]) => [listed([api]), listed(Object.keys(options))]),
+  Object.entries(REFUSED_OPTIONS).map(([api, options]) => [listed([api]), listed(Object.keys(options))]),
 )}
 
 ## What is the same in every version
@@ -69,6 +69,6 @@ ${tableOf(['subject', 'in the simulation'], Object.entries(NORMALISATIONS))}
 [Limits](limits.md#differences-from-node) has the other differences.
 `;
 
-it("the manual lists what is refused, ignored and normalised in Node's API; `-u` updates its page", async () => {
+it("the manual lists what is refused and normalised in Node's API; `-u` updates its page", async () => {
   await expect(await formatted(PAGE, TEXT)).toMatchFileSnapshot(PAGE);
 });

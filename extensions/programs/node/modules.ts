@@ -198,7 +198,10 @@ export function createBuiltinRequire(): Require {
   const require = (name: string): unknown => {
     const bare = name.replace(/^node:/, '');
     if (cache.has(bare)) return cache.get(bare);
-    if (registersTypeScriptLoader(name)) return {};
+    if (registersTypeScriptLoader(name)) {
+      program().loader?.registerLoader();
+      return {};
+    }
     const make = MODULES[bare] ?? INTERNAL_MODULES[bare];
     const module =
       make === undefined
@@ -233,8 +236,8 @@ const HOOKS_HINT = 'TypeScript needs no hooks here. Transform other files before
 function registerHooksModule(specifier: unknown, parent?: unknown): void {
   const { parentURL = parent } = Object(parent) as { readonly parentURL?: unknown };
   const isRelative = String(specifier).startsWith('.');
-  if (isTypeScriptLoader(String(isRelative ? parentURL : specifier))) return;
-  unsupportedFunction('module.register', HOOKS_HINT)();
+  if (isTypeScriptLoader(String(isRelative ? parentURL : specifier))) program().loader?.registerLoader();
+  else unsupportedFunction('module.register', HOOKS_HINT)();
 }
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];

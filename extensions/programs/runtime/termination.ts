@@ -127,7 +127,7 @@ export class Termination {
     try {
       // Offer the error to the program's handlers in Node's order; the first one that takes it prevents the
       // crash.
-      if (promise !== null && process.emit(origin, error, promise)) return;
+      if (promise !== null && isRejectionTaken(process, error, promise)) return;
       const uncaughtError =
         promise === null || error instanceof Error ? error : unhandledRejectionError(error);
       process.emit('uncaughtExceptionMonitor', uncaughtError, origin);
@@ -136,7 +136,10 @@ export class Termination {
         this.capture(uncaughtError);
         return;
       }
-      if (process.emit('uncaughtException', uncaughtError, origin)) return;
+      if (process.emit('uncaughtException', uncaughtError, origin)) {
+        if (promise !== null && rejectionMode() === 'strict') process.emit(origin, error, promise);
+        return;
+      }
     } catch (thrown) {
       // The handler has exited the program, or has thrown.
       if (!(thrown instanceof ExitError)) this.crash(process, thrown, EXIT_HANDLER_FAILED);
@@ -320,4 +323,18 @@ function summarizeError(error: unknown): EndNote['error'] {
   const place =
     error instanceof Error ? currentProgramOrNull()?.sourceLocations?.firstOwnLocation(error) : null;
   return { message, place: place ?? null };
+}
+
+const rejectionMode = (): string => currentProgramOrNull()?.loader?.project.mode.rejections ?? 'throw';
+
+/** Offers an unhandled rejection to the program, as `--unhandled-rejections` says. Returns false if it becomes an exception. */
+function isRejectionTaken(process: SimulatedProcess, error: unknown, promise: unknown): boolean {
+  const mode = rejectionMode();
+  if (mode === 'strict') return false;
+  const isHandled = process.emit('unhandledRejection', error, promise);
+  if (mode === 'throw') return isHandled;
+  if (mode === 'warn' || (mode !== 'none' && !isHandled))
+    process.emitWarning(thrownText(error), 'UnhandledPromiseRejectionWarning');
+  if (mode === 'warn-with-error-code' && !isHandled) process.exitCode = 1;
+  return true;
 }

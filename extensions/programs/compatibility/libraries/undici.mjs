@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { deepEqual } from 'node:assert/strict';
-import { Pool, fetch, request } from 'undici';
+import { MockAgent, Pool, fetch, request, setGlobalDispatcher } from 'undici';
 import { exchange, outcome } from './exchange.mjs';
 
 export { outcome };
@@ -28,5 +28,13 @@ await exchange({
       [200, 200],
     );
     await pool.close();
+    // The global `fetch` uses a dispatcher of the package, whether it gets one or the program has set one.
+    const mocked = new MockAgent();
+    mocked.get('http://elsewhere').intercept({ path: '/' }).reply(200, 'mocked').times(2);
+    deepEqual(await (await globalThis.fetch('http://elsewhere/', { dispatcher: mocked })).text(), 'mocked');
+    const posted = await globalThis.fetch('http://server/c', { method: 'POST', body: 'hello' });
+    deepEqual(await posted.json(), { method: 'POST', url: '/c', body: 'hello' });
+    setGlobalDispatcher(mocked);
+    deepEqual(await (await globalThis.fetch('http://elsewhere/')).text(), 'mocked');
   },
 });

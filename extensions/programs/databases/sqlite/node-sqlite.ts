@@ -14,7 +14,7 @@ import {
 } from './node-sqlite-statement.ts';
 import type { StatementOptions } from './node-sqlite-statement.ts';
 import type { ConversionFailure } from './values.ts';
-import { reportIgnoredOptions } from '../../node/api/ignored-options.ts';
+import { refuseOptions } from '../../node/api/refused-options.ts';
 
 const READ_ONLY = 1;
 const READ_WRITE = 2 | 4;
@@ -63,7 +63,7 @@ class DatabaseSync {
     if (options.timeout !== undefined && !Number.isInteger(options.timeout))
       throw invalidType('The "options.timeout" argument must be an integer.');
     this.options = options;
-    reportIgnoredOptions('sqlite.DatabaseSync', options);
+    refuseOptions('sqlite.DatabaseSync', options);
     if (options.open !== false) this.open();
   }
 

@@ -5,6 +5,9 @@ import { unknownSignal } from '../internal/argument-errors.ts';
 export interface ChildOptions {
   readonly cwd?: unknown;
   readonly env?: Readonly<Record<string, string>>;
+  readonly uid?: number;
+  readonly gid?: number;
+  readonly shell?: unknown;
   readonly silent?: boolean;
   readonly stdio?: unknown;
   readonly signal?: AbortSignal;

@@ -22,7 +22,7 @@ import type { Serialise } from './ipc-channel.ts';
 import { MessagePort } from './message-ports.ts';
 import { startChild } from './start-child.ts';
 import type { ChildSource } from './start-child.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { USER_ID } from '../process/process-users.ts';
 
 const START_MICROS = 40_000;
 const FOR_EVER = 1e13;
@@ -82,7 +82,7 @@ export class ChildProcess extends EventEmitter {
 
   constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
     super();
-    reportIgnoredOptions('child_process', options);
+    expectOwnUser(options);
     const parent = program();
     const { childProcesses, kernel } = parent;
     childProcesses.processes += 1;
@@ -253,4 +253,10 @@ export class ChildProcess extends EventEmitter {
       });
     if (open === 0) notify(program(), closed);
   }
+}
+
+/** Throws what Node throws if a user who is not root starts a process as another one. */
+function expectOwnUser({ uid, gid }: ChildStart['options']): void {
+  if ([uid, gid].every((id) => (id ?? USER_ID) === USER_ID)) return;
+  throw Object.assign(new Error('spawn EPERM'), { errno: -1, code: 'EPERM', syscall: 'spawn' });
 }

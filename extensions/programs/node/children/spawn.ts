@@ -49,12 +49,26 @@ function parseNodeArguments(
 
 const NODE = /(?:^|\/)node$/;
 
+/** Splits a line for the shell into words. Ends the run unless it is a `node` command that needs no expansion. */
+function nodeCommandIn(line: string, api: string, callee: typeof spawn): readonly string[] {
+  const tokens = [...line.matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
+  const [name = '', ...args] = tokens.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
+  const isPlain = tokens.every(([, , , , other]) => other === undefined);
+  if (!isPlain || !NODE.test(name) || parseNodeArguments(args) === null)
+    return unsupported(`child_process.${api}`, NODE_ONLY_HINT, callee);
+  return [name, ...args];
+}
+
 /** Implements `child_process.spawn`. Only the `node` command is supported. */
 function spawn(command: unknown, ...given: unknown[]): ChildProcess {
   expectSpawnArguments(real.spawn, [command, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.find((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
+  if (Boolean(options.shell)) {
+    const [name, ...words] = nodeCommandIn([command, ...args].join(' '), 'spawn', spawn);
+    return spawn(name, words, { ...options, shell: false });
+  }
   const found = NODE.test(String(command)) ? parseNodeArguments(args) : null;
   if (found === null) return unsupported('child_process.spawn', NODE_ONLY_HINT, spawn);
   const spawned = [String(command), ...args] as const;
@@ -79,13 +93,14 @@ function execFile(command: unknown, ...given: unknown[]): ChildProcess {
  * supported.
  */
 function exec(command: unknown, ...given: unknown[]): ChildProcess {
-  const tokens = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
-  const [name = '', ...args] = tokens.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
-  const isPlain = tokens.every(([, , , , other]) => other === undefined);
-  if (!isPlain || !NODE.test(name) || parseNodeArguments(args) === null)
-    return unsupported('child_process.exec', NODE_ONLY_HINT, exec);
+  const [name, ...args] = nodeCommandIn(String(command), 'exec', exec);
   const options = optionsIn(given);
-  return collectOutput(spawn(name, args, options), String(command), options, callbackIn(given));
+  return collectOutput(
+    spawn(name, args, { ...options, shell: false }),
+    String(command),
+    options,
+    callbackIn(given),
+  );
 }
 
 for (const each of [exec, execFile])

@@ -17,7 +17,6 @@ import { cloneMessage } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { locks, shareLocks } from './locks.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
 import { postMessageToThread, registerThread } from './thread-messages.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
@@ -139,7 +138,6 @@ export class Worker extends EventEmitter {
     expectWorkerArguments(file, options);
     super();
     const parent = program();
-    reportIgnoredOptions('worker_threads.Worker', options);
     const { childProcesses, kernel, files } = parent;
     childProcesses.threads += 1;
     this.#threadId = childProcesses.threads;

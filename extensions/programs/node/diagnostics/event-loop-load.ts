@@ -2,7 +2,7 @@ import { createHistogram } from 'node:perf_hooks';
 import type { RecordableHistogram } from 'node:perf_hooks';
 import { program } from '../../runtime/current.ts';
 import { expectInteger, expectObject } from '../internal/argument-errors.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** Milliseconds from process start until Node runs the program; the same on all machines. */
 export const BOOT_MS = 20;
@@ -72,7 +72,7 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
   const { resolution = DEFAULT_RESOLUTION_MS } = options;
   expectObject('options', options);
   expectInteger('options.resolution', resolution, 1);
-  reportIgnoredOptions('perf_hooks.monitorEventLoopDelay', options);
+  refuseOptions('perf_hooks.monitorEventLoopDelay', options);
   const histogram = createHistogram();
   let since: number | null = null;
   const recordSamples = (): void => {

@@ -29,7 +29,8 @@ it('looks up the names of nodes in the requested family', () =>
     for (const [given, ...found] of [
       [['db'], '10.0.0.2', 4],
       [['db', 6], '::ffff:10.0.0.2', 6],
-      [['test', { family: 'IPv6' }], '::1', 6],
+      [['localhost', { family: 'IPv6' }], '::1', 6],
+      [['test'], '10.0.0.1', 4],
       [['db', { all: true }], [{ address: '10.0.0.2', family: 4 }]],
     ] as const)
       expect(await resultOf(lookup, ...given)).toEqual([null, ...found]);

@@ -11,7 +11,7 @@ import { registerPatchable } from '../internal/replaced-functions.ts';
 import { timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { settingOf } from '../internal/settings.ts';
 import { bindToContext, captureContext } from '../timers/timers.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
 type Call = (...given: unknown[]) => unknown;
@@ -147,7 +147,7 @@ function resolverOf(Real: { readonly prototype: object }): new (options?: Resolv
       const { timeout = -1, tries = 4 } = { ...options };
       expectInteger('options.timeout', timeout, -1, MAX_INT32);
       expectInteger('options.tries', tries, 1, MAX_INT32);
-      reportIgnoredOptions('dns.Resolver', options);
+      refuseOptions('dns.Resolver', options);
       this._handle = new NameServer(timeout, tries);
     }
   }

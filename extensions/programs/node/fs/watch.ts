@@ -13,7 +13,7 @@ import { calls } from './calls.ts';
 import { exists } from './exists.ts';
 import { BigIntStats, Stats } from './stats.ts';
 import type { AnyStats } from './stats.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** The watcher event for each file action; other actions emit none. */
 const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>> = {
@@ -113,7 +113,7 @@ export function watch(path: unknown, given?: unknown, listener: unknown = given)
   const at = pathOf(path);
   const options = optionsOf(given);
   const watcher = watcherOf(at, options);
-  reportIgnoredOptions('fs.watch', options);
+  refuseOptions('fs.watch', options);
   if (typeof listener === 'function') watcher.on('change', listener as () => void);
   return watcher;
 }

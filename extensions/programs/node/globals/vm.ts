@@ -4,7 +4,6 @@ import { program } from '../../runtime/current.ts';
 import { runTimedScript } from '../../runtime/script-timeouts.ts';
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** ECMAScript globals that access or depend on the real machine: contexts get the program's versions. */
 const PROGRAM_GLOBALS = [
@@ -75,6 +74,17 @@ function runWithTimeout(options: unknown, run: (options: unknown) => unknown): u
   }
 }
 
+/** Ends the run if code that may call `import()` has its own function for that. */
+function refuseImportHook(code: string, options: unknown): void {
+  const { importModuleDynamically } = Object(options) as { readonly importModuleDynamically?: unknown };
+  if (typeof importModuleDynamically === 'function' && /\bimport\s*\(/.test(code))
+    unsupported(
+      'the option importModuleDynamically of vm.Script',
+      'Import the module outside the script.',
+      refuseImportHook,
+    );
+}
+
 /** An empty script, with which Node validates run options. */
 const EMPTY_SCRIPT = new real.Script('0');
 
@@ -86,15 +96,19 @@ class Script {
   constructor(code: string, options?: object | string) {
     this.#script = new real.Script(code, options);
     this.#code = `${code}`;
-    reportIgnoredOptions('vm.Script', options);
+    refuseImportHook(this.#code, options);
     // Copies the cached-data properties.
     Object.assign(this, this.#script);
   }
 
   runInThisContext(options?: unknown): unknown {
     if (options !== undefined) EMPTY_SCRIPT.runInThisContext(options as RunningCodeOptions);
-    reportIgnoredOptions('vm.runInThisContext', options);
-    return simulatedEval(this.#code);
+    const { timeout } = Object(options) as TimeoutOptions;
+    if (timeout === undefined) return simulatedEval(this.#code);
+    const scope = { run: () => simulatedEval(this.#code) };
+    return runWithTimeout({ timeout }, (given) =>
+      real.runInNewContext('run()', scope, given as RunningCodeOptions),
+    );
   }
 
   runInContext(context: Context, options?: RunningCodeOptions): unknown {

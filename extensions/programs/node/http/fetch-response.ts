@@ -1,4 +1,4 @@
-import type { Readable } from 'node:stream';
+import { Readable } from 'node:stream';
 import type { ClientResponse } from './client/client-connection.ts';
 import { headerOf, isNamed } from './client/header-of.ts';
 import { decodersOf } from '../zlib/zlib.ts';
@@ -27,8 +27,8 @@ export class FetchResponse implements Response {
   readonly redirected: boolean;
   readonly status: number;
   readonly statusText: string;
-  /** Set by the methods that read the whole body. Unlike in Node, reading the stream `body` does not set it. */
-  bodyUsed = false;
+  /** Set by the methods that read the whole body. */
+  private isRead = false;
   private readonly response: ClientResponse;
   private ownHeaders: Headers | null = null;
   /** Null until `body` is accessed. `response.body` can be read only once, so all later reads use this. */
@@ -48,6 +48,10 @@ export class FetchResponse implements Response {
 
   get ok(): boolean {
     return this.status >= 200 && this.status < 300;
+  }
+
+  get bodyUsed(): boolean {
+    return this.isRead || (this.stream !== null && Readable.isDisturbed(this.stream as never));
   }
 
   get headers(): Headers {
@@ -102,7 +106,7 @@ export class FetchResponse implements Response {
 
   private async readBody(): Promise<Uint8Array> {
     if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
-    this.bodyUsed = true;
+    this.isRead = true;
     if (WITHOUT_BODY.has(this.status)) return new Uint8Array();
     if (this.stream !== null) return new Uint8Array(await new Response(this.stream).arrayBuffer());
     const isPlain = headerOf(this.response.headers, 'content-encoding') === undefined;

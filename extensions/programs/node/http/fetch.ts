@@ -9,17 +9,11 @@ import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing
 import { setTimeout } from '../timers/timers.ts';
 import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 import { fetchPool } from './client/client-pool.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { dispatch, globalDispatcher } from './dispatcher.ts';
+import type { Dispatcher, OutgoingRequest } from './dispatcher.ts';
+import { hasIntegrity } from './integrity.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
-
-/** An outgoing request. */
-interface OutgoingRequest {
-  readonly url: URL;
-  readonly method: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: Buffer | string | null;
-}
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 const MAX_REDIRECTS = 20;
@@ -49,23 +43,44 @@ export async function fetchWithCookies(
 ): Promise<Response> {
   const signal = options.signal ?? (input instanceof Request ? input.signal : null);
   signal?.throwIfAborted();
-  reportIgnoredOptions('fetch', options);
   const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
   let sent = buildSimpleRequest(input, options) ?? (await buildGeneralRequest(input, options));
   validateRequest(sent);
+  const integrity = options.integrity ?? (input instanceof Request ? input.integrity : '');
+  const dispatcher = (options.dispatcher as Dispatcher | undefined) ?? globalDispatcher();
   for (let redirects = 0; ; redirects += 1) {
     signal?.throwIfAborted();
-    const response = await sendRequest(jar === null ? sent : withCookies(sent, jar), signal);
+    const request = jar === null ? sent : withCookies(sent, jar);
+    const response = await (dispatcher === undefined
+      ? sendRequest(request, signal)
+      : dispatch(dispatcher, request, signal).catch((error: Error) => {
+          signal?.throwIfAborted();
+          throw fetchError(error);
+        }));
     const { status, headers } = response;
     if (jar !== null) storeCookies(jar, headers, sent.url);
     const location = REDIRECTS.has(status) ? headerOf(headers, 'location') : undefined;
-    if (location === undefined || redirect === 'manual')
-      return new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
+    if (location === undefined || redirect === 'manual') {
+      const result = new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
+      if (integrity !== '') await expectIntegrity(result, integrity);
+      return result;
+    }
     response.body.discard();
     if (redirect === 'error') throw fetchError(new Error('unexpected redirect'));
     if (redirects === MAX_REDIRECTS) throw fetchError(new Error('redirect count exceeded'));
     sent = redirectRequest(sent, status, location);
   }
+}
+
+async function expectIntegrity(response: Response, metadata: string): Promise<void> {
+  const body = await response
+    .clone()
+    .arrayBuffer()
+    .catch((error: Error) => {
+      throw fetchError(error);
+    });
+  if (response.body === null || !hasIntegrity(new Uint8Array(body), metadata))
+    throw fetchError(new Error('integrity mismatch'));
 }
 
 function withCookies(sent: OutgoingRequest, jar: CookieJar): OutgoingRequest {

@@ -1,7 +1,7 @@
 import http from 'node:http';
 import type { ClientRequest, IncomingMessage, RequestOptions, ServerOptions } from 'node:http';
 import { withOrigin } from '../../runtime/error-origins.ts';
-import { program } from '../../runtime/current.ts';
+import { currentProgramOrNull, program } from '../../runtime/current.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { expectServerOptions } from '../internal/argument-errors.ts';
 import { Listener } from '../net/listener.ts';
@@ -11,7 +11,7 @@ import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { webClients } from './web-socket.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** Cache of the last `Date` header: most responses fall in the same second as the previous one. */
 let lastDate = { second: NaN, text: '' };
@@ -65,7 +65,7 @@ class ServerResponse extends http.ServerResponse {
 class Agent extends http.Agent {
   constructor(options?: http.AgentOptions) {
     super(options);
-    reportIgnoredOptions('http.Agent', options);
+    refuseOptions('http.Agent', options);
     this.maxSockets = options?.maxSockets || (Reflect.get(Agent, 'defaultMaxSockets') as number);
   }
 }
@@ -163,7 +163,12 @@ function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
   const options = (typeof first === 'string' || first instanceof URL ? second : first) as
     | RequestOptions
     | undefined;
-  const settings = { ...options, _defaultAgent: options?._defaultAgent ?? agent } as RequestOptions;
+  const maxHeaderSize = options?.maxHeaderSize ?? currentProgramOrNull()?.loader?.project.mode.maxHeaderBytes;
+  const settings = {
+    ...options,
+    ...(maxHeaderSize !== undefined && { maxHeaderSize }),
+    _defaultAgent: options?._defaultAgent ?? agent,
+  } as RequestOptions;
   return typeof first === 'string' || first instanceof URL
     ? [first, settings, callback]
     : [settings, callback];

@@ -8,7 +8,7 @@ import type { SecureServerOptions } from '../tls/secure-server.ts';
 import type { TLSSocket } from '../tls/tls-socket.ts';
 import { connect as usualConnect } from '../tls/tls.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** The internal methods with which Node's agent caches the last TLS session for each server. */
 const sessions = https.Agent.prototype as {
@@ -26,7 +26,7 @@ class Agent extends https.Agent {
       ...(typeof port === 'number' && { port }),
       ...(typeof host === 'string' && { host }),
     };
-    reportIgnoredOptions('http.Agent', Reflect.get(this, 'options'));
+    refuseOptions('http.Agent', Reflect.get(this, 'options'));
     const connect = patchedFunction('tls', 'connect', usualConnect);
     const { _agentKey: key } = options as { readonly _agentKey?: string };
     if (key === undefined) return connect(options);

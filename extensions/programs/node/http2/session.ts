@@ -31,7 +31,7 @@ import type { Http2Stream } from './stream.ts';
 import { createSessionSocketProxy } from './socket.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
 import { setImmediate } from '../timers/timers.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** The transport of a session: a socket, or another duplex stream. */
 export interface SessionSocket extends Duplex {
@@ -107,7 +107,7 @@ export abstract class Http2Session extends EventEmitter {
 
   constructor(transport: SessionSocket, options: SessionOptions) {
     super();
-    reportIgnoredOptions('http2', options);
+    refuseOptions('http2', options);
     // Validates the settings before anything is sent.
     packSettings({ ...options.settings });
     this.transport = transport;

@@ -14,7 +14,7 @@ it('listens only on the addresses of its own machine', () =>
       [[65_535, ''], { address: '0.0.0.0', port: 65_535 }],
       [[() => {}], { address: '0.0.0.0' }],
       [[80, 'localhost'], { address: '127.0.0.1' }],
-      [[80, 'test'], { address: '0.0.0.0' }],
+      [[80, 'test'], { address: '10.0.0.1' }],
       [[80, '10.0.0.1'], { address: '10.0.0.1' }],
       [[80, '::1'], { address: '::1', family: 'IPv6' }],
       ...['10.127.0.1', '::12'].map(

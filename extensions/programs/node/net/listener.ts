@@ -186,6 +186,7 @@ export class Listener {
         'ERR_SERVER_ALREADY_LISTEN',
       );
     expectListenAddress(given);
+    if ('maxHeaderSize' in server) server.maxHeaderSize ??= program().loader?.project.mode.maxHeaderBytes;
     const [first, second] = given;
     const options = (typeof first === 'object' && first !== null ? first : {}) as ListenOptions;
     publishTo('tracing:net.server.listen:asyncStart', { server, options: normalizeArgs(given)[0] });

@@ -4,8 +4,9 @@ import type { Endpoint, Endpoints } from './socket-endpoints.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
 import { NODE_VERSION } from '../process/version.ts';
+import { SECOND } from '../../../../sim/index.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
 /**
  * The base class of `Socket`, which holds its addresses and TCP options but transfers no data. The subclasses
@@ -28,6 +29,7 @@ export class SocketDetails extends Duplex {
   #hasNoDelay: boolean;
   #keepsAlive: boolean;
   #keepAliveSeconds: number;
+  #probes: Partial<KeepAliveSettings> = {};
 
   constructor(options: SocketOptions) {
     super(options);
@@ -124,10 +126,17 @@ export class SocketDetails extends Duplex {
         options.count,
       );
     }
-    reportIgnoredOptions('net.Socket.setKeepAlive', { interval, count });
     const [enable, seconds] = [Boolean(given), Math.trunc(delayMs / 1000)];
     const isNew = enable !== this.#keepsAlive || (enable && seconds !== this.#keepAliveSeconds);
-    if (isNew) this._handle?.setKeepAlive?.(enable, seconds);
+    this.#probes =
+      NODE_VERSION < 24
+        ? {}
+        : {
+            ...(Number(interval) >= 1000 && { interval: Math.trunc(Number(interval) / 1000) * SECOND }),
+            ...(Number(count) >= 1 && { count: Number(count) }),
+          };
+    if (isNew || Object.keys(this.#probes).length > 0)
+      this._handle?.setKeepAlive?.(enable, seconds, this.#probes);
     this.#keepsAlive = enable;
     this.#keepAliveSeconds = seconds;
     return this;
@@ -142,6 +151,6 @@ export class SocketDetails extends Duplex {
   /** Applies the stored options to the handle of a new connection. */
   protected applySocketOptions(): void {
     if (this.#hasNoDelay) this._handle?.setNoDelay(true);
-    if (this.#keepsAlive) this._handle?.setKeepAlive(true, this.#keepAliveSeconds);
+    if (this.#keepsAlive) this._handle?.setKeepAlive(true, this.#keepAliveSeconds, this.#probes);
   }
 }

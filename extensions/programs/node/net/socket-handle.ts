@@ -1,5 +1,6 @@
 import type { Socket } from './socket.ts';
 import { nodeKeepAlive } from '../../os/tcp/keep-alive.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
 /** A dummy file descriptor, for packages that check whether the socket is open. */
 const DESCRIPTOR = 20;
@@ -79,7 +80,7 @@ export class Handle {
   /** A no-op: Nagle's algorithm is not simulated. */
   setNoDelay(_isWanted: boolean): void {}
 
-  setKeepAlive(enable: boolean, seconds: number): void {
-    this.#socket._keepAlive(enable ? nodeKeepAlive(seconds) : null);
+  setKeepAlive(enable: boolean, seconds: number, probes: Partial<KeepAliveSettings> = {}): void {
+    this.#socket._keepAlive(enable ? { ...nodeKeepAlive(seconds), ...(seconds >= 1 && probes) } : null);
   }
 }

@@ -4,7 +4,7 @@ import { expectInteger, expectNumber, invalidValue } from '../internal/argument-
 import type { OnRead } from './onread-buffer.ts';
 import type { Handle } from './socket-handle.ts';
 import type { Target } from './socket-target.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** The options of `net.connect`. */
 export interface ConnectOptions extends DuplexOptions, Target {
@@ -49,6 +49,6 @@ export function socketOptions(given: unknown): SocketOptions {
   if (fd !== undefined) expectInteger('fd', fd, 0, 2 ** 31 - 1);
   for (const name of NOT_SUPPORTED)
     if (Reflect.get(options, name) === true) throw invalidValue(`options.${name}`, true, 'is not supported');
-  reportIgnoredOptions('net.Socket', options);
+  refuseOptions('net.Socket', options);
   return options;
 }

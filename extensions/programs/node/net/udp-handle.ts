@@ -266,7 +266,8 @@ export class UdpHandle {
     const message = Buffer.from(data, 'latin1');
     const address = addressOf(kernel, from);
     const isIPv6Socket = this.#local !== null && !isIPv4(this.#local.address);
-    const own = destination === '::1' ? '::1' : `::ffff:${address}`;
+    const own =
+      destination === '::1' || (group !== undefined && from === kernel.self) ? '::1' : `::ffff:${address}`;
     this.onmessage?.(
       message.length,
       this,

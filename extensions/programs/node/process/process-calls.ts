@@ -40,6 +40,8 @@ function sendSignal(pid: number, number: number): number {
   const signal = number === 0 ? null : toSignalName(number);
   if (signal === undefined) return INVALID;
   const own = program();
+  if (pid < 0 && own.kernel.host.processWith(-pid) !== undefined)
+    return unsupported('process.kill with a process group', 'Send the signal to each process.', kill);
   // Pid 0 is the caller's process group.
   const found = pid === 0 || pid === own.process.pid ? own : own.kernel.host.processWith(pid);
   if (found === undefined) {

@@ -11,7 +11,7 @@ import { defaults } from './defaults.ts';
 import { bitsOfPrime, parseCurveList } from './key-exchange.ts';
 import { parseRevocationLists } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
-import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { refuseOptions } from '../api/refused-options.ts';
 
 /** The supported TLS versions, from oldest to newest. */
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
@@ -77,7 +77,7 @@ export class SecureContext {
   constructor(options: SecureContextOptions = {}, nativeContext: Native | null = null) {
     const { ca, cert, ciphers, ecdhCurve, pfx, sessionTimeout } = options;
     this.options = options;
-    reportIgnoredOptions('tls', options);
+    refuseOptions('tls', options);
     for (const [name, hint] of Object.entries(ENGINES))
       if (typeof Reflect.get(options, name) === 'string' && hasEngine(options))
         unsupported(`the option ${name} of tls`, hint, createSecureContext);

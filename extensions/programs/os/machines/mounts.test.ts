@@ -30,7 +30,7 @@ it('treats a mounted disk as another device, with its own faults', async () => {
     await world.inject({ kind: 'diskSlow', node: 'nas', latency: [800_000, 800_000] });
     const isSlow = async (path: unknown): Promise<boolean> => {
       const before = world.now;
-      await call(typeof path === 'number' ? 'fchmod' : 'chmod', path, 0o600);
+      await call(typeof path === 'number' ? 'fchmod' : 'chmod', path, 0o700);
       return world.now - before >= 100_000;
     };
     const fd = await call('open', '/shared/file');

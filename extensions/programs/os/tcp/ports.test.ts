@@ -162,7 +162,7 @@ it('reports the activity of any program of the node', () => {
 
 it('wraps around at the last ephemeral port', () => {
   const { main } = machine();
-  expect([undefined, undefined, 5].map((own) => main.connect(PEER, 80, own).sender)).toEqual([
+  expect([undefined, undefined, 5].map((own) => main.connect(PEER, 80, undefined, own).sender)).toEqual([
     60_999, 32_768, 5,
   ]);
 });

@@ -102,7 +102,7 @@ describe('a program', async () => {
     expect(world.result().violation).toBeNull();
     expect(world.view.state(0)).toEqual({
       leaks: [],
-      found: ['served', '127.0.0.1', ['127.0.0.1'], 'ENOTFOUND', 'text', true, 4, 4, 4],
+      found: ['served', '10.0.0.1', ['10.0.0.1'], 'ENOTFOUND', 'text', true, 4, 4, 4],
     });
   });
 

@@ -16,7 +16,7 @@ import { SourceLocations } from './source-locations.ts';
 import { startProgram } from './start-program.ts';
 import type { Preload } from './start-program.ts';
 import { scanProject } from './static-scan.ts';
-import { reportIgnoredFlags } from '../../node/api/ignored-options.ts';
+import type { NodeMode } from './node-mode.ts';
 import { patchObjectUrls } from '../../node/globals/object-urls.ts';
 
 /** The code of a program, ready to be started any number of times. */
@@ -70,10 +70,8 @@ export interface CodeOptions extends Pick<Code, 'command'> {
   readonly namedIn?: string;
   /** The modules to load before the entry file, resolved from the working directory. */
   readonly preloads?: readonly Preload[];
-  /** Whether TypeScript is compiled as by Node's own type stripping, which reads no `tsconfig.json`. */
-  readonly stripsTypes?: boolean;
-  /** The options of the `node` command that have no effect, for the report. */
-  readonly ignoredFlags?: readonly string[];
+  /** How the command `node` runs the program. By default, the loader is lenient. */
+  readonly mode?: NodeMode;
   /**
    * Maps a specifier to the real file that is loaded in its place. The replacement file itself can still
    * import the original.
@@ -141,7 +139,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   const replaced = new Map(
     Object.entries(replacements).map(([name, file]) => [name, realpathSync(entryFile(file))]),
   );
-  const modules = new ProjectModules(layout, replaced, addons, options.stripsTypes, options.patched);
+  const modules = new ProjectModules(layout, replaced, addons, options.mode, options.patched);
   const file = modules.add(realpathSync(real));
   const preloaded = preloads.flatMap(({ kind, specifier }) => {
     const found = modules.resolve(specifier, posix.join(layout.directory, '[preload]'), kind);
@@ -170,9 +168,6 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
     ...(command !== undefined && { command }),
     project: modules.files,
     measure: (meter) => modules.measure(meter, options.coverage ?? []),
-    start() {
-      reportIgnoredFlags(options.ignoredFlags ?? []);
-      return startProgram(project, { path: file }, preloads);
-    },
+    start: () => startProgram(project, { path: file }, preloads),
   };
 }

@@ -27,7 +27,11 @@ export interface ModuleLocation {
 
 /** The loader functions that linking needs. */
 export interface ModuleHost {
-  locate(specifier: string, importer: string): ModuleLocation;
+  locate(entry: ImportEntry, importer: string): ModuleLocation;
+  /** Whether Node's own rules alone apply to the imports of a module. */
+  isStrict(importer: string): boolean;
+  /** Returns the names that an importer can import from a CommonJS or JSON module, or null if it can import all. */
+  visibleExports(path: string, importer: string): readonly string[] | null;
   /**
    * Returns the compiled ES module at a path, or null if the file is not an ES module and `require` must load
    * it.
@@ -111,13 +115,13 @@ export class EsModules {
   }
 
   /**
-   * Links and evaluates a module and its dependencies. For `usesInterop`, see {@link ModuleHost.usesInterop}.
+   * Links and evaluates a module and its dependencies. `importer` is the path of the module that asks for it.
    */
-  import(location: ModuleLocation, usesInterop = false): Evaluation {
+  import(location: ModuleLocation, importer = ''): Evaluation {
     const record = this.linkGraph(location);
     const pending = this.evaluate(record);
     return {
-      namespace: record.code === null ? this.syntheticNamespace(record, usesInterop) : record.namespace,
+      namespace: record.code === null ? this.syntheticNamespace(record, importer) : record.namespace,
       pending,
     };
   }
@@ -169,7 +173,7 @@ export class EsModules {
 
   private addEdges(record: ModuleRecord, added: ModuleRecord[]): void {
     for (const entry of interfaceOf(record).imports) {
-      const target = this.recordAt(this.host.locate(entry.specifier, record.path), added);
+      const target = this.recordAt(this.host.locate(entry, record.path), added);
       const object = target.code !== null ? target.namespace : entry.kind === 'names' ? {} : newNamespace();
       record.edges.push({ entry, target, object });
     }
@@ -229,8 +233,15 @@ export class EsModules {
 
   private checkImports({ path, edges }: ModuleRecord): void {
     // In TypeScript, the name may be a type.
-    if (/\.[cm]?tsx?$/.test(path)) return;
+    if (/\.[cm]?tsx?$/.test(path) && !this.host.isStrict(path)) return;
     for (const { entry, target } of edges) {
+      const named = target.code === null ? entry.names.filter((name) => name !== 'default') : [];
+      const visible = named.length === 0 ? null : this.host.visibleExports(target.path, path);
+      const hidden = named.find((name) => visible?.includes(name) === false);
+      if (hidden !== undefined)
+        throw new SyntaxError(
+          `Named export '${hidden}' not found. The requested module '${entry.specifier}' is a CommonJS module, which may not support all module.exports as named exports.`,
+        );
       if (target.code === null || target.hasLateExports) continue;
       const missing = entry.names.find((name) => !(name in target.namespace));
       if (missing !== undefined)
@@ -271,7 +282,7 @@ export class EsModules {
         fillImported(
           object,
           target.exports,
-          entry.kind === 'names' ? entry.names : null,
+          entry.kind === 'names' ? entry.names : this.host.visibleExports(target.path, record.path),
           this.host.usesInterop(record.path),
         );
     }
@@ -304,11 +315,13 @@ export class EsModules {
   }
 
   /** The namespace of a module that is not an ES module. */
-  private syntheticNamespace(record: ModuleRecord, usesInterop: boolean): Namespace {
-    const { exports } = record;
+  private syntheticNamespace(record: ModuleRecord, importer: string): Namespace {
+    const { exports, path } = record;
+    const usesInterop = this.host.usesInterop(importer);
     const namespace =
       usesInterop && isObject(exports) && '__esModule' in exports ? newNamespace() : record.namespace;
-    if (!('default' in namespace)) fillImported(namespace, exports, null, usesInterop);
+    if (!('default' in namespace))
+      fillImported(namespace, exports, this.host.visibleExports(path, importer), usesInterop);
     return namespace;
   }
 }

@@ -28,6 +28,9 @@ import { ModuleFinder, urlOf } from './module-finder.ts';
 import type { ProjectModules } from './project-modules.ts';
 import { TYPESCRIPT_FILE } from './resolver.ts';
 import type { Entry, ProgramLoader } from './program-loader.ts';
+import { commonJsExports } from './commonjs-exports.ts';
+import { outsideProgram } from '../current.ts';
+import { NODE_VERSION } from '../../node/process/version.ts';
 
 /** An entry module whose evaluation has begun. */
 export interface StartedEntry {
@@ -85,7 +88,10 @@ export class Loader implements ProgramLoader {
       setMain: (module) => void Object.assign(program.process, { mainModule: module }),
     });
     this.esModules = new EsModules({
-      locate: (specifier, importer) => this.finder.resolveImport(specifier, importer),
+      locate: ({ specifier, hasAttributes = false }, importer) =>
+        this.locate(specifier, importer, hasAttributes),
+      isStrict: (importer) => this.finder.isStrict(importer),
+      visibleExports: (path, importer) => this.visibleExports(path, importer),
       esModuleAt: (path) => this.esModuleAt(path),
       require: (path) => (path.startsWith('/') ? this.Module._load(path) : builtin(path)),
       instantiate: (location, code, linkage) => this.instantiateEsModule(location, code, linkage),
@@ -114,13 +120,17 @@ export class Loader implements ProgramLoader {
 
   /** Imports a specifier as an `import` statement in the module at the path `importer` would. */
   import(specifier: string, importer: string): Evaluation {
-    return this.esModules.import(this.finder.resolveImport(specifier, importer), this.usesInterop(importer));
+    return this.esModules.import(this.finder.resolveImport(specifier, importer), importer);
   }
 
   requireAt(from: unknown): (id: unknown) => unknown {
     const path =
       from instanceof URL || String(from).startsWith('file:') ? machinePathOf(String(from)) : String(from);
     return requireOf(this.Module, this.moduleAt(path.endsWith('/') ? `${path}noop.js` : path));
+  }
+
+  registerLoader(): void {
+    this.finder.hasLoader = true;
   }
 
   importers(): readonly string[] {
@@ -203,16 +213,33 @@ export class Loader implements ProgramLoader {
     return code.format === 'module' ? code : null;
   }
 
+  private locate(specifier: string, importer: string, hasAttributes: boolean): ModuleLocation {
+    const location = this.finder.resolveImport(specifier, importer);
+    if (hasAttributes || !location.path.endsWith('.json') || !this.finder.isStrict(importer)) return location;
+    const code = NODE_VERSION >= 22 ? 'ERR_IMPORT_ATTRIBUTE_MISSING' : 'ERR_IMPORT_ASSERTION_TYPE_MISSING';
+    throw withCode(new TypeError(`Module "${location.url}" needs an import attribute of "type: json"`), code);
+  }
+
+  private visibleExports(path: string, importer: string): readonly string[] | null {
+    const isReal = this.project.realPath(path) !== null && this.disk.text(path) === null;
+    if (!isReal || TYPESCRIPT_FILE.test(path) || !this.finder.isStrict(importer)) return null;
+    return outsideProgram(() => commonJsExports(this.project, path));
+  }
+
   private usesInterop(importer: string): boolean {
-    return TYPESCRIPT_FILE.test(importer) && this.project.compiledAt(importer)?.type === 'detect';
+    return (
+      !this.finder.isStrict(importer) &&
+      TYPESCRIPT_FILE.test(importer) &&
+      this.project.compiledAt(importer)?.type === 'detect'
+    );
   }
 
   private dynamicImport(importer: string): ModuleContext['import'] {
-    return async (specifier) => {
-      const location = this.finder.resolveImport(String(specifier), importer);
+    return async (specifier, options) => {
+      const location = this.locate(String(specifier), importer, options !== undefined);
       // The importer finishes evaluating first.
       await Promise.resolve();
-      const { namespace, pending } = this.esModules.import(location, this.usesInterop(importer));
+      const { namespace, pending } = this.esModules.import(location, importer);
       if (pending !== null) await pending;
       return namespace;
     };
@@ -290,7 +317,8 @@ export class Loader implements ProgramLoader {
       url,
     };
     const context = moduleContext({ import: this.dynamicImport(path), hit: this.hit, meta, ...linkage });
-    const variables = code.isOwn ? [undefined, this.requireAt(path), undefined, path, dirname] : [];
+    const variables =
+      code.isOwn && !code.isStrict ? [undefined, this.requireAt(path), undefined, path, dirname] : [];
     return this.bodyOf(code, context, variables)();
   }
 }

@@ -9,7 +9,7 @@ import { rewriteGeneratedCode } from './rewrite-generated-code.ts';
  * it.
  */
 export interface ModuleContext extends Partial<Linkage> {
-  readonly import: (specifier: unknown) => Promise<unknown>;
+  readonly import: (specifier: unknown, options?: unknown) => Promise<unknown>;
   readonly meta?: object;
   /** Loads the import entry with this index, for TypeScript that is compiled to CommonJS. */
   readonly require?: (index: number) => unknown;

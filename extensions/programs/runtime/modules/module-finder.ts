@@ -36,6 +36,9 @@ export class ModuleFinder {
   /** For each loaded module's path, the path of the module that first imported or required it. */
   private readonly firstImporters = new Map<string, string>();
 
+  /** Whether the program has registered a TypeScript loader, which accepts more than Node. */
+  hasLoader = false;
+
   constructor(project: ProjectModules, disk: DiskModules, extensions: () => readonly string[]) {
     this.project = project;
     this.disk = disk;
@@ -45,6 +48,11 @@ export class ModuleFinder {
   /** Whether a specifier names a Node module, or a package that Lockstep replaces. */
   isBuiltin(specifier: string, importer: string): boolean {
     return isProvided(specifier) && !this.project.isReplaced(specifier, importer);
+  }
+
+  /** Whether Node's own rules alone apply to what a module imports and requires. */
+  isStrict(importer: string): boolean {
+    return !this.hasLoader && (this.project.compiledAt(importer)?.isStrict ?? false);
   }
 
   /** Returns the chain of importers through which a module was first reached, nearest first. */
@@ -89,9 +97,13 @@ export class ModuleFinder {
     const name = url === null ? specifier : machinePathOf(url);
     const path = this.find(name, importer, 'import', () => []);
     if (path === null) {
-      const missing = isPath(name)
-        ? `module '${posix.resolve(posix.dirname(importer), name)}'`
-        : `package '${name}'`;
+      const named = isPath(name) ? posix.resolve(posix.dirname(importer), name) : name;
+      const meant = this.project.resolve(name, importer, 'import');
+      if (typeof meant === 'string' && posix.dirname(meant).endsWith(named)) {
+        const message = `Directory import '${named}' is not supported resolving ES modules imported from ${importer}`;
+        throw withCode(new Error(message), 'ERR_UNSUPPORTED_DIR_IMPORT');
+      }
+      const missing = `${isPath(name) ? 'module' : 'package'} '${named}'`;
       throw withCode(new Error(`Cannot find ${missing} imported from ${importer}`), 'ERR_MODULE_NOT_FOUND');
     }
     if (path.startsWith('node:')) return { url: path, path };
@@ -126,14 +138,27 @@ export class ModuleFinder {
     const resolved = this.project.resolve(specifier, importer, condition);
     if (typeof resolved === 'object' && resolved !== null)
       throw withCode(new Error(resolved.message), resolved.code);
-    const path = resolved ?? this.findOnDisk(specifier, posix.dirname(importer), folders());
+    const isStrict = this.isStrict(importer);
+    const inProject =
+      isStrict && resolved !== null ? this.project.resolve(specifier, importer, condition, true) : resolved;
+    // An `import` has no further places to look, whereas `require` also tries the extensions that a hook has registered.
+    if (inProject === null && resolved !== null && condition === 'import') return null;
+    const path =
+      typeof inProject === 'string'
+        ? inProject
+        : this.findOnDisk(specifier, posix.dirname(importer), folders(), isStrict);
     if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, requestedBy);
     return path;
   }
 
-  private findOnDisk(specifier: string, folder: string, more: readonly string[]): string | null {
+  private findOnDisk(
+    specifier: string,
+    folder: string,
+    more: readonly string[],
+    isStrict: boolean,
+  ): string | null {
     const isProjectFile = (path: string): boolean => this.project.files.at(path) instanceof Buffer;
-    const extensions = [...this.extensions(), '.ts'];
+    const extensions = [...this.extensions(), ...(isStrict ? [] : ['.ts'])];
     for (const base of isPath(specifier) ? [folder] : new Set([...packageFolders(folder), ...more])) {
       const found = this.disk.resolve(posix.resolve(base, specifier), extensions, isProjectFile);
       if (found === null) continue;

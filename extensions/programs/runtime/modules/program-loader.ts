@@ -14,6 +14,8 @@ export interface ProgramLoader {
   /** The program's `Module` class, which `node:module` exports. */
   readonly Module: ModuleClass;
   readonly project: ProjectModules;
+  /** Records that the program has registered a TypeScript loader. */
+  registerLoader(): void;
   /** Implements `module.createRequire`. */
   requireAt(from: unknown): (id: unknown) => unknown;
   /**

@@ -19,6 +19,8 @@ import type { Condition } from './resolver.ts';
 import { debugCommentFor } from './source-maps.ts';
 import type { CompilerOptions } from './compile/transpile.ts';
 import { ancestorsOf } from '../../../../reports/paths.ts';
+import { LENIENT } from './node-mode.ts';
+import type { NodeMode } from './node-mode.ts';
 
 /**
  * The result of resolving a specifier: a simulated path or a `node:` module, null if no file was found, or the error that Node
@@ -61,7 +63,7 @@ export class ProjectModules {
    * `tsconfig.json`.
    */
   private allowsCommonJs = true;
-  private readonly stripsTypes: boolean;
+  readonly mode: NodeMode;
   private readonly patched: PatchedFiles;
   private readonly resolver = new Resolver();
   /** The transform cache on the real disk; null if the project has no package folder. */
@@ -75,6 +77,8 @@ export class ProjectModules {
   private readonly resolved = {
     import: new Map<string, Map<string, Resolved>>(),
     require: new Map<string, Map<string, Resolved>>(),
+    'strict import': new Map<string, Map<string, Resolved>>(),
+    'strict require': new Map<string, Map<string, Resolved>>(),
   };
   private readonly texts = new Map<string, string>();
   private readonly compiledFiles = new Map<string, CompiledModule>();
@@ -87,11 +91,11 @@ export class ProjectModules {
     layout: ProjectLayout,
     replacements: ReadonlyMap<string, string>,
     addons: readonly string[] = [],
-    stripsTypes = false,
+    mode = LENIENT,
     patched: PatchedFiles = new Map(),
   ) {
     this.patched = patched;
-    this.stripsTypes = stripsTypes;
+    this.mode = mode;
     this.addons = addons;
     this.layout = layout;
     this.files = new ProjectFiles(layout);
@@ -118,13 +122,14 @@ export class ProjectModules {
     return file !== undefined && file !== this.realPath(importer);
   }
 
-  /** Resolves a specifier, with caching. `importer` is a simulated path, and need not exist. */
-  resolve(specifier: string, importer: string, condition: Condition): Resolved {
-    let known = this.resolved[condition].get(importer);
-    if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
+  /** Resolves a specifier, with caching. `importer` is a simulated path, and need not exist. With `isStrict`, only Node's own rules apply. */
+  resolve(specifier: string, importer: string, condition: Condition, isStrict = false): Resolved {
+    const cache = this.resolved[isStrict ? (`strict ${condition}` as const) : condition];
+    let known = cache.get(importer);
+    if (known === undefined) cache.set(importer, (known = new Map<string, Resolved>()));
     let result = known.get(specifier);
     if (result === undefined)
-      known.set(specifier, (result = this.lookUp(toHostSpecifier(specifier), importer, condition)));
+      known.set(specifier, (result = this.lookUp(toHostSpecifier(specifier), importer, condition, isStrict)));
     return result;
   }
 
@@ -223,12 +228,13 @@ export class ProjectModules {
     return file === null ? !path.includes('/node_modules/') : this.layout.isOwn(file);
   }
 
-  private read(path: string): string {
+  /** Reads the real file of a module that has been resolved. */
+  read(path: string): string {
     const file = this.realPath(path) ?? '';
     return this.patched.get(file) ?? readFileSync(file, 'utf8');
   }
 
-  private lookUp(specifier: string, importer: string, condition: Condition): Resolved {
+  private lookUp(specifier: string, importer: string, condition: Condition, isStrict: boolean): Resolved {
     if (this.isReplaced(specifier, importer)) return this.add(this.replacements.get(specifier) ?? '');
     const { layout } = this;
     const real = this.realPath(importer);
@@ -244,7 +250,9 @@ export class ProjectModules {
       ...(isOwn && isAbsolute(specifier) && /\.[cm]?[jt]sx?$/.test(specifier) ? [specifier] : []),
     ];
     for (const name of names) {
-      const found = this.resolver.resolve(from, name, condition, isOwn);
+      const found = isStrict
+        ? this.resolver.resolveStrictly(from, name, condition)
+        : this.resolver.resolve(from, name, condition, isOwn);
       if (typeof found === 'string') return found.startsWith('node:') ? found : this.add(found);
       if (found !== null) return { ...found, message: this.withMachinePaths(found.message) };
     }
@@ -289,11 +297,20 @@ export class ProjectModules {
     const isOwn = this.isOwn(path);
     const configured = language !== 'js' && isOwn ? this.resolver.compilerOptions(file) : {};
     // Node cannot strip a file with legacy decorators or JSX, so such a project must have another compiler.
-    const isStripped = this.stripsTypes && language === 'ts' && configured.experimentalDecorators !== true;
+    const isStripped =
+      this.mode.stripsTypes && language === 'ts' && configured.experimentalDecorators !== true;
     const compilerOptions = isStripped ? TYPE_STRIPPING : configured;
+    const isStrict = this.mode.isStrict && (language === 'js' || isStripped);
     const { module = '', emitDecoratorMetadata = false } = compilerOptions;
     const targetsCommonJs = module === '' ? emitDecoratorMetadata : /^(?:commonjs|node)/i.test(module);
     const emitsCommonJs = isTyped && !isModule && (isCommonJs || targetsCommonJs) && this.allowsCommonJs;
-    return { language, type: isModule ? 'module' : 'detect', emitsCommonJs, isOwn, compilerOptions };
+    return {
+      language,
+      type: isModule ? 'module' : 'detect',
+      emitsCommonJs,
+      isOwn,
+      isStrict,
+      compilerOptions,
+    };
   }
 }

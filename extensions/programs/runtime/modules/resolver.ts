@@ -79,6 +79,20 @@ export class Resolver {
     return (isComparable ? resolveWithNode(importer, specifier) : null) ?? refusal;
   }
 
+  /** Resolves a specifier by Node's own rules alone. Returns null if Node would fail. */
+  resolveStrictly(importer: string, specifier: string, condition: Condition): string | null {
+    let resolver = this.variants.get(condition);
+    if (resolver === undefined) {
+      const fullySpecified = condition === 'import';
+      const options = { ...nodeOptions(condition), fullySpecified, builtinModules: true };
+      this.variants.set(condition, (resolver = this.base.cloneWithOptions(options)));
+    }
+    const { path, builtin } = resolver.sync(dirname(importer), specifier);
+    // Node finds the entry of a package in the same way for both conditions.
+    const isComparable = condition === 'require' || /^(?:@[^/]+\/)?[^./#][^/]*$/.test(specifier);
+    return path ?? builtin?.resolved ?? (isComparable ? resolveWithNode(importer, specifier) : null);
+  }
+
   /** The options of the nearest `tsconfig.json`, with `extends` resolved. @throws {Error} if it cannot be read */
   compilerOptions(file: string): CompilerOptions {
     return this.base.findTsconfigSync(file)?.tsconfig.compilerOptions ?? {};
@@ -108,12 +122,10 @@ export class Resolver {
     let resolver = this.variants.get(key);
     if (resolver === undefined) {
       const options: NapiResolveOptions = {
-        conditionNames: ['node', 'node-addons', 'module-sync', condition],
+        ...nodeOptions(condition),
         extensions: isTyped
           ? [...TYPESCRIPT_EXTENSIONS, ...NODE_EXTENSIONS]
           : [...NODE_EXTENSIONS, ...TYPESCRIPT_EXTENSIONS],
-        mainFields: ['main'],
-        nodePath: false,
         ...(usesTsconfig && { tsconfig: 'auto' }),
         // A target in `imports` may be a built-in module, or the compiled name of a TypeScript source.
         ...(isSubpathImport && { builtinModules: true, extensionAlias: SOURCE_EXTENSIONS }),
@@ -123,6 +135,15 @@ export class Resolver {
     }
     return resolver;
   }
+}
+
+function nodeOptions(condition: Condition): NapiResolveOptions {
+  return {
+    conditionNames: ['node', 'node-addons', 'module-sync', condition],
+    extensions: NODE_EXTENSIONS,
+    mainFields: ['main'],
+    nodePath: false,
+  };
 }
 
 /**

@@ -42,6 +42,7 @@ export function startProgram(
   started.global = globalObject(started.process, programConsole.get(started), (name) =>
     loader.globalChanged(name),
   );
+  if (modules.mode.exposesGc) Object.assign(started.global, { gc() {} });
   started.loader = loader;
   started.sourceLocations = sourceLocations;
   started.runChildEntry = (childEntry) => void startProgram({ modules, sourceLocations }, childEntry);

@@ -1,6 +1,7 @@
 import type { Preload } from '../modules/start-program.ts';
 import { isTypeScriptLoader } from '../modules/typescript-hooks.ts';
 import { CommandError } from './shell-line.ts';
+import type { NodeMode } from '../modules/node-mode.ts';
 
 /** The arguments of `node`, besides the entry file. */
 export interface NodeArguments {
@@ -49,6 +50,7 @@ export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ...[
     '--watch-path',
     '--title',
+    '--max-http-header-size',
     '--inspect-port',
     '--disable-warning',
     '--unhandled-rejections',
@@ -104,30 +106,59 @@ export function parseNodeArguments(argv: readonly string[]): NodeArguments & { r
   };
 }
 
-/** Matches a preloaded module that is likely to register a TypeScript loader. */
+/** Matches a preloaded module that is likely to register a loader. */
 const REGISTERS_HOOKS = /register|loader|hooks/;
 
-/** Whether `node` runs TypeScript with these arguments by its own type stripping, rather than through a loader. */
-export function usesTypeStripping(argv: readonly string[]): boolean {
-  const { options, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
+/** The options of `node` for debugging and tuning, and those that switch on what the simulation always has. */
+const WITHOUT_CONSEQUENCE = new RegExp(
+  `^--(?:${[
+    'watch|inspect|trace-|(?:cpu|heap)-prof|prof$|perf-|heapsnapshot|report-|diagnostic-dir|title$|enable-source-maps',
+    'disable-warning|no-warnings|redirect-warnings|(?:no|pending)-deprecation|stack-trace-limit',
+    '(?:max|min|initial)-(?:old-space|semi-space|heap)-size|optimize-for-size|gc-|stack-size|v8-pool-size',
+    'no-node-snapshot|zero-fill-buffers|harmony$|icu-data-dir|use-(?:openssl|system|bundled)-ca',
+    // Each name has one address.
+    'dns-result-order|(?:no-|enable-)?network-family-autoselection',
+    'experimental-(?:(?:strip|transform)-types|(?:json-|vm-)?modules|(?:require|detect)-module|sqlite|fetch|worker)',
+    'experimental-(?:import-meta-resolve|top-level-await|global-webcrypto)|(?:experimental|es-module)-specifier-resolution',
+  ].join('|')})`,
+);
+
+const SIMULATED = [
+  ...PRELOADS,
+  ...ENV_FILES,
+  '--expose-gc',
+  '--max-http-header-size',
+  '--unhandled-rejections',
+];
+
+/**
+ * Returns how `node` runs a program with these arguments.
+ *
+ * @throws {CommandError} if an option changes how a program behaves, and is not simulated
+ */
+export function nodeModeOf(argv: readonly string[]): NodeMode {
+  const { options: given, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
+  const options = given.map(({ name, value }) => ({ name: name.replaceAll('_', '-'), value }));
+  const refused = options.find(({ name }) => !SIMULATED.includes(name) && !WITHOUT_CONSEQUENCE.test(name));
+  if (refused !== undefined)
+    throw new CommandError(
+      `the option ${refused.name} of node is not simulated: give program() a command without it`,
+    );
+  const valueOf = (wanted: string): string | undefined =>
+    options.findLast(({ name }) => name === wanted)?.value;
   const hasLoader = options.some(
     ({ name, value }) =>
       PRELOADS.includes(name) && (isTypeScriptLoader(value) || REGISTERS_HOOKS.test(value)),
   );
-  return (
-    Boolean(Reflect.get(process.features, 'typescript')) && !hasLoader && /\.[cm]?ts$/.test(rest[0] ?? '')
-  );
-}
-
-/** Matches the options of `node` for debugging and tuning, and those that switch on what the simulation always has. */
-const WITHOUT_CONSEQUENCE =
-  /^--(?:watch|inspect|trace-|max[-_](?:old|semi)[-_]space[-_]size|(?:cpu|heap)-prof|heapsnapshot|report-|disable-warning|no-(?:warnings|deprecation)|enable-source-maps|experimental-(?:(?:strip|transform)-types|(?:json-)?modules|(?:require|detect)-module|specifier-resolution|sqlite|fetch))/;
-
-/** The options among the arguments of `node` that the simulation ignores, although they change how a program behaves. */
-export function ignoredFlagsIn(argv: readonly string[]): readonly string[] {
-  return parseOptions(argv, NODE_OPTIONS_WITH_VALUE)
-    .options.map(({ name }) => name)
-    .filter(
-      (name) => !PRELOADS.includes(name) && !ENV_FILES.includes(name) && !WITHOUT_CONSEQUENCE.test(name),
-    );
+  const isTyped = /\.[cm]?ts$/.test(rest[0] ?? '');
+  const stripsTypes = isTyped && !hasLoader && Boolean(Reflect.get(process.features, 'typescript'));
+  const [headerBytes, rejections] = [valueOf('--max-http-header-size'), valueOf('--unhandled-rejections')];
+  return {
+    // A Node that cannot run TypeScript itself stands for one with a loader.
+    isStrict: isTyped ? stripsTypes : !hasLoader,
+    stripsTypes,
+    ...(valueOf('--expose-gc') !== undefined && { exposesGc: true }),
+    ...(headerBytes !== undefined && { maxHeaderBytes: Number(headerBytes) }),
+    ...(rejections !== undefined && { rejections }),
+  };
 }

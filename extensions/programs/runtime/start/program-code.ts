@@ -77,8 +77,7 @@ async function loadVersions(
       ...common,
       cwd: start.cwd,
       preloads: start.preloads,
-      ignoredFlags: start.ignoredFlags ?? [],
-      stripsTypes: start.stripsTypes === true,
+      ...(start.mode && { mode: start.mode }),
       command: { args: start.args, env: start.env, envFiles },
     });
     // An earlier release has been built for this campaign.

@@ -2,26 +2,19 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
-import {
-  NODE_OPTIONS_WITH_VALUE,
-  ignoredFlagsIn,
-  parseNodeArguments,
-  parseOptions,
-  usesTypeStripping,
-} from './node-arguments.ts';
+import { NODE_OPTIONS_WITH_VALUE, nodeModeOf, parseNodeArguments, parseOptions } from './node-arguments.ts';
 import type { NodeArguments } from './node-arguments.ts';
 import { binOf, isFile, manifestIn, readJson } from './package-manifest.ts';
 import { CommandError, parseCommands } from './shell-line.ts';
+import type { NodeMode } from '../modules/node-mode.ts';
 
 /** The Node process that a command ends up starting. */
 export interface ResolvedCommand extends NodeArguments {
   /** The absolute path of the entry file. */
   readonly file: string;
   readonly cwd: string;
-  /** Set if Node's own type stripping runs the project's TypeScript. */
-  readonly stripsTypes?: true;
-  /** The options of `node` that would change the program's behaviour, and have no effect here. Absent if there are none. */
-  readonly ignoredFlags?: readonly string[];
+  /** Absent unless the command is `node` itself. */
+  readonly mode?: NodeMode;
   /** The commands before `&&` and the `pre` scripts, which are not run. Absent if there are none. */
   readonly skipped?: readonly string[];
   /** The variables that the command sets. */
@@ -296,8 +289,6 @@ function resolveNode(
     const steps = skipped.length === 0 ? 'build the project' : `run '${skipped.join(' && ')}'`;
     throw new CommandError(`${path} does not exist. Lockstep runs no build step: ${steps} first`);
   }
-  const stripsTypes = runner === 'node' && usesTypeStripping([...inherited, ...argv]);
-  const ignoredFlags = runner === 'node' ? ignoredFlagsIn([...inherited, ...argv]) : [];
   const envFiles = [...context.envFiles, ...start.envFiles];
   return {
     ...start,
@@ -306,7 +297,6 @@ function resolveNode(
     env,
     envFiles,
     ...(skipped.length > 0 && { skipped }),
-    ...(stripsTypes && { stripsTypes }),
-    ...(ignoredFlags.length > 0 && { ignoredFlags }),
+    ...(runner === 'node' && { mode: nodeModeOf([...inherited, ...argv]) }),
   };
 }

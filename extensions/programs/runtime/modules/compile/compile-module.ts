@@ -16,7 +16,9 @@ export type GlobalsSetter = (values: readonly unknown[]) => void;
 
 /** A module compiled by V8. Every start of a program evaluates it again. */
 export interface CompiledModule
-  extends Omit<TransformedModule, 'code' | 'globals'>, Pick<TransformSettings, 'type' | 'isOwn'> {
+  extends
+    Omit<TransformedModule, 'code' | 'globals'>,
+    Pick<TransformSettings, 'type' | 'isOwn' | 'isStrict'> {
   /** The hash of the module's source text. */
   readonly hash: string;
   readonly globals: readonly string[];
@@ -107,6 +109,7 @@ function compileWithV8(
     ...rest,
     type: settings.type,
     isOwn: settings.isOwn,
+    isStrict: settings.isStrict,
     hash,
     globals,
     instantiate: instantiate as CompiledModule['instantiate'],
@@ -117,11 +120,13 @@ function compileWithV8(
  * Returns the CommonJS variable names to declare outside a module's body. A module with `import` statements
  * may declare the same names itself, so they cannot be parameters of the body.
  */
-function outerNames(module: TransformedModule, { isOwn }: TransformSettings): readonly string[] {
+function outerNames(module: TransformedModule, { isOwn, isStrict }: TransformSettings): readonly string[] {
   if (module.interface === null) return [];
   if (module.format === 'commonjs') return COMMONJS_NAMES;
   // The project's own ES modules get `require`, `__filename` and `__dirname`, as they would under a bundler.
-  return isOwn ? ['lockstep_exports', 'require', 'lockstep_commonjs', '__filename', '__dirname'] : [];
+  return isOwn && !isStrict
+    ? ['lockstep_exports', 'require', 'lockstep_commonjs', '__filename', '__dirname']
+    : [];
 }
 
 function functionHead({ format, interface: declared }: TransformedModule): string {

@@ -66,6 +66,8 @@ export class ModuleStatements {
         continue;
       }
       if (node.source) this.sources.push(node.source);
+      if (node.attributes.length > 0)
+        for (const entry of this.imports.slice(from)) Object.assign(entry, { hasAttributes: true });
       this.removed.push({ node, from, to: this.imports.length });
     }
   }
@@ -91,7 +93,7 @@ export class ModuleStatements {
     const variables = this.imports.map(({ variable }) => variable).join(', ');
     const linked = format === 'module' ? `const [${variables}] = ${CONTEXT}.imports; ` : '';
     return {
-      imports: this.imports.map(({ specifier, kind, names }) => ({ specifier, kind, names })),
+      imports: this.imports.map(({ variable: _variable, ...entry }) => entry),
       exports: [...this.exports.keys()],
       isAsync,
       prelude: `${linked}${this.setup}${CONTEXT}.define([${getters.join(', ')}]);`,

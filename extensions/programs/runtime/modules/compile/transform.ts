@@ -19,6 +19,8 @@ export interface TransformSettings {
   readonly emitsCommonJs: boolean;
   /** Whether the file belongs to the project rather than to an installed package. */
   readonly isOwn: boolean;
+  /** Whether Node runs the file itself, and not a compiler or a loader that accepts more. */
+  readonly isStrict: boolean;
   readonly compilerOptions: CompilerOptions;
 }
 

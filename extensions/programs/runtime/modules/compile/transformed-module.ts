@@ -16,6 +16,8 @@ export interface ImportEntry {
   readonly kind: 'names' | 'namespace' | 'star';
   /** The imported names: either only `default`, or only other names. */
   readonly names: readonly string[];
+  /** Set if the statement has attributes, such as `with { type: 'json' }`. */
+  readonly hasAttributes?: true;
 }
 
 /** The imports and exports that a module declares. */

@@ -1,0 +1,135 @@
+import { spawnSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
+
+const FILES = {
+  'package.json': { type: 'module', imports: { '#greeting': './greeting.js', '#path': 'path' } },
+  'tsconfig.json': { compilerOptions: { allowJs: true, paths: { '@/*': ['./*'] } } },
+  'greeting.js': "export const greeting = 'hello';",
+  'typed.ts': 'export const typed: number = 1; export type Count = number;',
+  'folder/index.js': 'export const inner = 1;',
+  'data.json': { name: 'data' },
+  'plain.cjs': 'exports.seen = 1; Object.assign(exports, { hidden: 2 });',
+  'passed-on.cjs': "module.exports = require('./plain.cjs');",
+  'node_modules/old/package.json': { main: 'lib/main' },
+  'node_modules/old/lib/main.js': "exports.part = require('./part').part;",
+  'node_modules/old/lib/part.js': 'exports.part = 1;',
+  'node_modules/folder-main/package.json': { main: 'lib' },
+  'node_modules/folder-main/lib/index.js': 'exports.part = 1;',
+  'node_modules/bare/index.js': 'exports.part = 1;',
+  'node_modules/new/package.json': { type: 'module', exports: { './*': { import: './lib/*.js' } } },
+  'node_modules/new/lib/part.js': 'export const part = 1;',
+};
+
+const REQUIRE = "const load = (await import('node:module')).createRequire(import.meta.url);";
+
+/** Modules that Node refuses, each of which a lenient loader accepts. */
+const REFUSED = [
+  "import './greeting';",
+  "await import('./greeting');",
+  "import './folder';",
+  "import './typed.js';",
+  "import '@/greeting.js';",
+  "import 'old/lib/part';",
+  "import './data.json';",
+  "await import('./data.json');",
+  "import { name } from './data.json' with { type: 'json' };",
+  "import { hidden } from './plain.cjs';",
+  "import * as all from './plain.cjs'; all.hidden.toFixed();",
+  "(await import('./plain.cjs')).hidden.toFixed();",
+  "require('node:fs');",
+  'String(__dirname);',
+  `${REQUIRE} load('./typed');`,
+];
+
+const ACCEPTED = [
+  "import './greeting.js?again'; import './folder/index.js'; import '#greeting'; import '#path';",
+  "import { part } from 'old'; import 'old/lib/part.js'; import 'folder-main'; import 'bare'; import 'new/part';",
+  "import data from './data.json' with { type: 'json' }; data.name.trim();",
+  "await import('./data.json', { with: { type: 'json' } });",
+  "import all, { seen } from './passed-on.cjs'; all.hidden.toFixed(seen);",
+  "import { readFileSync } from 'fs'; await import(new URL('./greeting.js', import.meta.url));",
+  `${REQUIRE} load('./data'); load('old/lib/part'); load('folder-main');`,
+  "const __dirname = import.meta.dirname; if (typeof require !== 'undefined') throw new Error();",
+  `${REQUIRE} globalThis.require = load; require('old');`,
+];
+
+const IMPORTER = (file: string): string =>
+  `import('./${file}').then(() => console.log('loaded'), (error) => console.log(error.code ?? error.name));`;
+
+function realLines(cwd: string, args: string): string[] {
+  const { stdout } = spawnSync(process.execPath, args.split(' '), { cwd, encoding: 'utf8' });
+  return stdout.trim().split('\n');
+}
+
+const projectWith = (code: string): string =>
+  temporaryProject({ ...FILES, 'tried.js': code, 'app.js': IMPORTER('tried.js') });
+
+it.each(REFUSED)('the command node refuses, as Node does: %s', async (code) => {
+  const cwd = projectWith(code);
+  const real = realLines(cwd, 'app.js');
+  expect(real).not.toEqual(['loaded']);
+  expect(await logsOf('node app.js', { cwd })).toEqual(real);
+});
+
+it.each(ACCEPTED)('the command node loads, as Node does: %s', async (code) => {
+  const cwd = projectWith(code);
+  expect([realLines(cwd, 'app.js'), await logsOf('node app.js', { cwd })]).toEqual([['loaded'], ['loaded']]);
+});
+
+it.each(['tsx app.js', 'node --import tsx app.js', 'node registers.js'])(
+  '%s stays lenient',
+  async (command) => {
+    const registers = "import 'tsx'; await import('./app.js');";
+    const code = "import './greeting'; import './folder'; import './typed.js'; import './data.json';";
+    const cwd = temporaryProject({
+      ...FILES,
+      'tried.js': code,
+      'app.js': IMPORTER('tried.js'),
+      'registers.js': registers,
+    });
+    expect(await logsOf(command, { cwd })).toEqual(['loaded']);
+  },
+);
+
+it
+  .runIf(Reflect.get(process.features, 'typescript'))
+  .each([
+    "import './typed';",
+    "import { Count } from './typed.ts';",
+    "import { typed, type Count } from './typed.ts';",
+  ])('the command node treats TypeScript as Node does: %s', async (code) => {
+  const cwd = temporaryProject({ ...FILES, 'tried.ts': code, 'app.ts': IMPORTER('tried.ts') });
+  expect(await logsOf('node app.ts', { cwd })).toEqual(realLines(cwd, 'app.ts'));
+});
+
+const REJECTS = `
+  process.on('uncaughtException', () => console.log('exception')).on('exit', (code) => console.log(code));
+  if (process.argv[2]) process.on('unhandledRejection', () => console.log('rejection'));
+  process.removeAllListeners('warning');
+  Promise.reject(new Error('no'));`;
+
+it.each(
+  ['throw', 'strict', 'warn', 'none', 'warn-with-error-code'].flatMap((mode) => [
+    `--unhandled-rejections=${mode} app.js`,
+    `--unhandled-rejections=${mode} app.js handled`,
+  ]),
+)('simulates node %s', async (args) => {
+  const cwd = temporaryProject({ 'package.json': {}, 'app.js': REJECTS });
+  const logs = await logsOf(`node ${args}`, { cwd });
+  expect(logs.filter((line) => !line.includes('Warning'))).toEqual(realLines(cwd, args));
+});
+
+const LARGE_HEADERS = `
+  const http = require('http');
+  const server = http.createServer((request, response) => response.setHeader('large', request.headers.large).end());
+  server.listen(0, () => {
+    const options = { port: server.address().port, agent: false, headers: { large: 'x'.repeat(20_000) } };
+    http.get(options, ({ statusCode }) => (console.log(statusCode, typeof gc), process.exit()));
+  });`;
+
+it.each(['app.js', '--max-http-header-size=32768 --expose-gc app.js'])('simulates node %s', async (args) => {
+  const cwd = temporaryProject({ 'package.json': {}, 'app.js': LARGE_HEADERS });
+  expect(await logsOf(`node ${args}`, { cwd })).toEqual(realLines(cwd, args));
+});

@@ -1,0 +1,16 @@
+/** What the command `node` and its options decide about a program, its threads and its child processes. */
+export interface NodeMode {
+  /** Whether modules are found and linked by Node's own rules alone. Otherwise, what `tsx` and bundlers accept works too. */
+  readonly isStrict: boolean;
+  /** Whether TypeScript is compiled as by Node's own type stripping, which reads no `tsconfig.json`. */
+  readonly stripsTypes: boolean;
+  /** `--expose-gc`. */
+  readonly exposesGc?: true;
+  /** `--max-http-header-size`. */
+  readonly maxHeaderBytes?: number;
+  /** `--unhandled-rejections`. */
+  readonly rejections?: string;
+}
+
+/** The mode of a program that is started by its file name, or by another command than `node`. */
+export const LENIENT: NodeMode = { isStrict: false, stripsTypes: false };
