@@ -1,9 +1,10 @@
 import { existsSync, stat } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
+import { setEnvironmentData } from 'node:worker_threads';
 
 /**
  * `node cli/launch.mjs ENTRY …` runs an entry point (`sim` or `bench`) with the remaining arguments. It runs
- * in this same process, so that the streams, signals and exit code are its own.
+ * in this same process, unless it may run a user's programs; see `supervise.mjs`.
  *
  * A checkout bundles its sources on first use, while an installed package has prebuilt bundles and no
  * sources. Any error before the entry point runs, or that it does not catch, is an internal error with exit
@@ -14,9 +15,19 @@ if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-b
 process.on('uncaughtException', fail);
 const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;
+const NOT_BEGUN = 'interrupted before the command began';
 const STOPS = ['SIGINT', 'SIGTERM'];
+/** How often this process has got one of those signals. */
+let stops = 0;
+/**
+ * Passes such a signal to the command, if that runs in a child process.
+ *
+ * @type {((signal: string) => void) | undefined}
+ */
+let forward;
 for (const signal of STOPS) process.on(signal, interrupted);
-const shellWatch = isWholeNpmScript() ? stopWithParent() : undefined;
+const isSupervised = joinSupervisor();
+const shellWatch = !isSupervised && isWholeNpmScript() ? stopWithParent() : undefined;
 // glibc before 2.41 can lose the signal that wakes a waiting thread (glibc bug 25847). If that hits Node's
 // file system threads, the command waits for its bundle forever. Any further request wakes them.
 setInterval(() => stat('.', () => undefined), 1_000).unref();
@@ -24,6 +35,7 @@ try {
   const [entry = ''] = process.argv.splice(2, 1);
   const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
   if (!isCheckout && !existsSync(new URL('../dist/command.mjs', import.meta.url))) end('usage', NOT_BUILT, 2);
+  if (!isSupervised && entry === 'sim' && needsSupervisor(process.argv.slice(2))) await runSupervised(entry);
   const coverage = wantsCoverage(process.argv.slice(2));
   const program = isCheckout
     ? await fromSources(entry, coverage)
@@ -35,6 +47,63 @@ try {
 } catch (error) {
   if (error instanceof Error && error.name === 'InvalidMutantError') end('system', error.message, 2);
   fail(error);
+}
+
+/**
+ * Whether the arguments ask for runs of a system that may have programs. A child process would lack this one's debugger and
+ * its further descriptors, and could not read a pipe a second time.
+ *
+ * @param {readonly string[]} argv
+ */
+function needsSupervisor(argv) {
+  const [first = ''] = argv;
+  const words = argv.flatMap((word) => (word.startsWith('--') ? word.split(/=(.*)/s, 2) : [word]));
+  const namesFile = words.some(
+    (word, at) => word === '--system' || (word === '--scenario' && /[./\\]/.test(words[at + 1] ?? '')),
+  );
+  const isRun = first === 'replay' || ((first === 'run' || first.startsWith('-')) && namesFile);
+  const isDebugged = /--inspect|bootloader/.test(
+    `${process.execArgv.join()} ${process.env['NODE_OPTIONS'] ?? ''}`,
+  );
+  return (
+    isRun && !isDebugged && !words.some((word) => /^(?:\/dev\/|\/proc\/|--(?:queue|break|vary))/.test(word))
+  );
+}
+
+/**
+ * Runs the command in a child process, and ends as that does. Returns only if it cannot be supervised.
+ *
+ * @param {string} entry
+ */
+async function runSupervised(entry) {
+  const supervisor = await import('./supervise.mjs');
+  forward = supervisor.forward;
+  const ending = await supervisor.supervise([entry, ...process.argv.slice(2)]);
+  forward = undefined;
+  if (ending === null) return;
+  if (typeof ending === 'number') process.exit(ending);
+  if (STOPS.includes(ending)) end('interrupted', NOT_BEGUN, 130);
+  process.removeAllListeners(ending).kill(process.pid, ending);
+  process.exit(5);
+}
+
+/** Connects to the supervisor, and returns false if this process has none. */
+function joinSupervisor() {
+  const supervision = process.env['LOCKSTEP_SUPERVISION'];
+  if (supervision === undefined) return false;
+  delete process.env['LOCKSTEP_SUPERVISION'];
+  setEnvironmentData('lockstep.supervision', JSON.parse(supervision));
+  let forwarded = 0;
+  process.on('message', (/** @type {NodeJS.Signals} */ signal) => {
+    const count = (forwarded += 1);
+    // A signal to the whole process group arrives directly too, and must count once.
+    setTimeout(() => setImmediate(() => stops < count && process.emit(signal, signal)), 20);
+  });
+  process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
+  process.channel?.unref();
+  // The user's modules must not take the channel for that of a process manager.
+  delete process.send;
+  return true;
 }
 
 /**
@@ -98,8 +167,10 @@ function fail(error) {
 function interrupted(signal) {
   // A signal to the whole process group also ends the shell, which must not count as a second one.
   clearInterval(shellWatch);
-  if (process.listenerCount(signal) > 1 || process.exitCode !== undefined) return;
-  end('interrupted', 'interrupted before the command began', 130);
+  stops += 1;
+  if (forward !== undefined) forward(signal);
+  else if (process.listenerCount(signal) <= 1 && process.exitCode === undefined)
+    end('interrupted', NOT_BEGUN, 130);
 }
 
 /**

@@ -12,6 +12,7 @@ import { piscinaThreads } from '../runner/threads/piscina-threads.ts';
 import type { CommandHost, Output } from './command-host.ts';
 import { EXIT } from './exit-code.ts';
 import { warningsTo } from './progress/warnings.ts';
+import { supervision } from '../platform/watchdog/aborts.ts';
 
 declare const __LOCKSTEP_CODE_DIGEST__: string | undefined;
 declare const __LOCKSTEP_PROGRAM_DIGEST__: string | undefined;
@@ -44,7 +45,8 @@ export function processHost(program: string): CommandHost {
     startThreads: program.endsWith('.ts') ? null : piscinaThreads(fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),
-    drawSeed: () => randomInt(DRAWN_SEEDS),
+    // A run that has aborted is repeated with the seed that it had drawn.
+    drawSeed: () => Number(supervision?.aborted?.seeds[0] ?? randomInt(DRAWN_SEEDS)),
     // Yield twice, because one turn of the event loop may pass without a check for signals.
     yieldNow: () => new Promise((resolve) => setImmediate(() => setImmediate(resolve))),
     prompt,

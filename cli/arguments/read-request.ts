@@ -18,6 +18,7 @@ import { repeatableOption, runOptions } from '../options/run-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { comparisonOf } from '../options/comparison.ts';
 import type { Subcommands } from './subcommands.ts';
+import { afterAbort } from '../options/after-abort.ts';
 
 /**
  * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
@@ -109,7 +110,7 @@ function commandLine(
       take({ request: comparisonOf(raw), action: COMPARISON });
       return;
     }
-    const request = runOrCampaign(raw);
+    const request = afterAbort(runOrCampaign(raw));
     if (args.length > 0 && request.command !== 'campaign')
       throw new CommandError('usage', 'campaign needs --seeds, such as 1..1000, or --for, such as 10m');
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });

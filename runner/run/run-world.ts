@@ -18,6 +18,7 @@ import type { RunPosition, YieldNow } from '../host/slices.ts';
 import { endlessCode, locateLoop } from './endless-steps.ts';
 import type { UnsettledRun, RunDriver } from '../../platform/programs/run-driver.ts';
 import { driverOf } from '../../platform/programs/run-driver.ts';
+import { recordSeed } from '../../platform/watchdog/aborts.ts';
 
 /** A run that is executed event by event. */
 interface SteppableRun extends UnsettledRun {
@@ -143,7 +144,9 @@ export async function runWorld<T extends ProcessTypes>(
   const observer = run.observe?.(whole);
   const world = createWorld({ ...spec, watch: [...(observer?.watches ?? []), ...watches] });
   const { chaos, recovery } = spec.span;
+  if (world.hasPrograms) recordSeed(run.seed);
   await inSlices(world, yieldNow, ({ now }) => now / (chaos + recovery));
+  if (world.hasPrograms) recordSeed(null);
   const result = world.result();
   const outcome = { result, observations: world.observations(), ...observer?.findings(result) };
   return { world, outcome };

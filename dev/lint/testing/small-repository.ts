@@ -24,6 +24,7 @@ const TOOLING = [
     'cli/load-bundle.mjs',
     'cli/lockstep.mjs',
     'cli/source-stacks.mjs',
+    'cli/supervise.mjs',
     'dev/bundle/as-script.mjs',
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',

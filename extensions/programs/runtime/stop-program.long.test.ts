@@ -47,8 +47,11 @@ function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) 
   });
   // A campaign that takes long reports its progress.
   const errors = stderr.replace(/^\d of 2 runs, .*\n/gm, '');
-  expect({ status, errors }).toEqual({ status: 1, errors: '' });
-  expect(stdout).toContain('no-crash in 2 runs');
+  expect(status, errors).toBe(1);
+  // On a busy machine, the heap can be full before the watchdog gets to stop the step. Only that seed is then repeated.
+  const hasAborted = /heap out of memory[^]*V8 aborted the process/.test(errors);
+  if (!hasAborted) expect(errors).toBe('');
+  expect(stdout).toMatch(hasAborted ? /no-crash in [12] run/ : /no-crash in 2 runs/);
   expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toContain('<failure');
   return stdout;
 }
@@ -98,8 +101,41 @@ it.each([
   expect(campaign(handler, jobs, '60', heapMb)).toContain('exhausts the memory');
 });
 
-/** The user CPU time of a process. */
-function cpuSeconds(pid: number | undefined): number {
+/** Runs the command on a program that aborts V8 in some seeds, but not in the run without faults. */
+function withAbort(...options: string[]) {
+  const cwd = temporaryProject({
+    'system.mjs': `
+      import { defineSystem, program } from 'lockstep';
+      export default defineSystem({ nodes: { app: program('./app.mjs') }, faults: ['crash'] });`,
+    'app.mjs': `
+      import { existsSync, writeFileSync } from 'node:fs';
+      if (existsSync('started')) 'x'.repeat(2e8).split('');
+      writeFileSync('started', '', { flush: true });
+      setInterval(() => {}, 1000);`,
+  });
+  const command = (...args: string[]) =>
+    spawnSync(process.execPath, [resolve('cli/lockstep.mjs'), ...args, '--json'], { cwd, encoding: 'utf8' });
+  return { command, ...command('--system', './system.mjs', ...options) };
+}
+
+it('reports the seed of a campaign in which a program aborts V8', () => {
+  const { status, stdout, stderr } = withAbort('--seeds', '1..50', '--jobs', '2');
+  expect(stderr).toMatch(/V8 aborted the process in seed \d/);
+  expect(status).toBe(1);
+  expect(JSON.stringify(JSON.parse(stdout).failures)).toMatch(/no-crash.*makes V8 abort/);
+});
+
+it('writes a trace of a run that aborts V8, which replays to the same failure', () => {
+  const { command, status, stdout } = withAbort('--seed', '1');
+  const [trace] = /[^"]*trace\.jsonl/.exec(stdout);
+  const replay = command('replay', trace);
+  expect([status, replay.status]).toEqual([1, 1]);
+  expect(JSON.parse(replay.stdout).violation).toEqual(JSON.parse(stdout).violation);
+});
+
+/** The user CPU time of the process that a supervisor has started. */
+function cpuSeconds(supervisor: number | undefined): number {
+  const pid = readFileSync(`/proc/${supervisor}/task/${supervisor}/children`, 'utf8').trim();
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /, '');
   return Number(fields.split(' ')[11]) / 100;
 }
@@ -125,5 +161,25 @@ it.runIf(process.platform === 'linux')(
     command.kill('SIGINT');
     expect(await closed).toEqual([130, null]);
     expect(output).toMatch(/^loaded\n[^]*interrupted/);
+  },
+);
+
+it.runIf(process.platform === 'linux')(
+  'counts Ctrl-C once if it reaches the whole process group',
+  async () => {
+    const options = ['--system', './system.mjs', '--seeds', '1..100000', '--jobs', '1'];
+    const command = spawn(process.execPath, [resolve('cli/launch.mjs'), 'sim', ...options], {
+      cwd: projectWith(''),
+      detached: true,
+    });
+    onTestFinished(() => void command.kill('SIGKILL'));
+    const closed = once(command, 'close');
+    let output = '';
+    command.stdout.setEncoding('utf8').on('data', (piece: string) => (output += piece));
+    // The first line of progress.
+    await once(command.stderr, 'data');
+    process.kill(-command.pid, 'SIGINT');
+    expect(await closed).toEqual([130, null]);
+    expect(output).toContain('--resume');
   },
 );

@@ -52,6 +52,17 @@ function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {
   });
 }
 
+/** The failure of a step that has aborted the process in an earlier attempt. */
+export function abortsV8(): RunawayError {
+  return new RunawayError('A program exhausts the memory, or otherwise makes V8 abort the process.', {
+    cause: OUT_OF_MEMORY,
+    clues: [],
+    expected: 'the code finishes handling each event',
+    seen: 'the process was aborted in this step; the reason is on standard error',
+    remedy: 'If the programs need a larger heap, give Node one with --max-old-space-size.',
+  });
+}
+
 function outOfMemory(clues: readonly Clue[]): RunawayError {
   return new RunawayError('A program exhausts the memory.', {
     cause: OUT_OF_MEMORY,

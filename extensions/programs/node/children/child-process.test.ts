@@ -81,3 +81,9 @@ it.each(['other', 'disconnect'])(
     expect(logs).toEqual(['1 hello', '2 hello']);
   },
 );
+
+it('lets a program exit while the channel to its child is open', async () => {
+  const code =
+    "if (!process.send) { require('child_process').fork(__filename); console.log('exits'); process.exit(); }";
+  expect(await logsOfCode(code)).toEqual(['exits']);
+});

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { MessagePort as RealPort } from 'node:worker_threads';
 import { notify } from '../../os/processes/notify.ts';
-import { program } from '../../runtime/current.ts';
+import { currentProgramOrNull, program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { withCode } from '../internal/argument-errors.ts';
@@ -71,7 +71,8 @@ class ChannelEnd {
    * message stays queued, so `MessagePort.start` calls this again for each.
    */
   deliver(): void {
-    const isSameThread = this.owner === program();
+    // The sender may have just exited, which closes its ports.
+    const isSameThread = this.owner === currentProgramOrNull();
     notify(this.owner, () => this.next(), isSameThread ? SAME_THREAD_MICROS : undefined);
   }
 

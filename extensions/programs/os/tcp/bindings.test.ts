@@ -71,7 +71,7 @@ it('lets an httpClient reach a server on loopback', async () => {
     faults: [],
   });
   const { view } = await runProgram(system, 1, [], 5 * SECOND);
-  expect(view.state(1)).toMatchObject({ status: 200 });
+  expect(view.state(1)).toMatchObject({ answer: { status: 200 } });
 });
 
 it.each([
