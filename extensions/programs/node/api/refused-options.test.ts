@@ -58,6 +58,9 @@ it.each(KNOWN)(
 );
 
 const UDP = "require('dgram').createSocket({ type: 'udp4', reuseAddr: true })";
+const notifier = (at: number): string =>
+  `new (require('worker_threads').Worker)("Atomics.notify(require('worker_threads').workerData, ${at})", { eval: true, workerData: cells })`;
+const PACKAGE_ON_DISK = `require('fs').mkdirSync('node_modules/made', { recursive: true }); require('fs').writeFileSync('node_modules/made/package.json', '{"exports":"./a.js"}')`;
 const HOOK = '{ importModuleDynamically() {} }';
 
 it.each([
@@ -72,6 +75,12 @@ it.each([
     'child_process.spawn',
   ],
   ["process.kill(-require('child_process').fork('child.js', { detached: true }).pid)", 'a process group'],
+  [
+    `const cells = new Int32Array(new SharedArrayBuffer(8)); ${notifier(0)}; Atomics.wait(cells, 0, 0, 500)`,
+    'Atomics.notify',
+  ],
+  [`${PACKAGE_ON_DISK}; require('made')`, 'the field exports of made'],
+  ["require('fs').writeFileSync('/dev/null', '')", '/dev/null'],
 ])('refuses %s', async (code, message) => {
   await expect(logsOfApp(code)).rejects.toThrow(message);
 });
@@ -84,6 +93,8 @@ it.each([
   `new (require('vm').Script)('1', ${HOOK})`,
   "require('child_process').spawn('node child.js', { shell: true, detached: true, uid: process.getuid() })",
   "new (require('worker_threads').Worker)('./child.js', { resourceLimits: { maxOldGenerationSizeMb: 64 } })",
+  `const cells = new Int32Array(new SharedArrayBuffer(8)); ${notifier(1)}; Atomics.wait(cells, 0, 0, 500)`,
+  "try { require('fs').openSync('/dev/null') } catch {}",
 ])('accepts %s', async (code) => {
   expect(await logsOfApp(`${code}; console.log('done')`)).toEqual(['done']);
 });

@@ -25,11 +25,28 @@ import { writeEagerlyIfLogged, isStdoutOrStderr, writeToLog } from './standard-s
 import { asCall, callNow, nextChunk } from './system-call.ts';
 import type { Action } from './system-call.ts';
 import { NODE_VERSION } from '../process/version.ts';
+import { unsupportedError } from '../unsupported/unsupported.ts';
 
 const MAX_BYTES = 2 ** 31 - 1;
 
+/** Matches the devices that every Linux has, and the simulated machine lacks. */
+const DEVICE = /^\/dev\/(?:null|zero|full|u?random|std(?:in|out|err)|fd\/\d+)$/;
+
+/** Opens a file. For a device, the error ends the run unless the program catches it. */
+function openFile(path: string, flags: number, mode: number): number {
+  try {
+    return files().openFile(path, flags, mode);
+  } catch (error) {
+    if (!DEVICE.test(path)) throw error;
+    throw Object.assign(
+      unsupportedError(`the device ${path}`, 'Use a file or a stream of the process.', openFile),
+      error,
+    );
+  }
+}
+
 function withOpenFile<R>(path: string, flags: number, action: (descriptor: number) => R, mode?: number): R {
-  const descriptor = files().openFile(path, flags, mode ?? modeOf(undefined, 0o666));
+  const descriptor = openFile(path, flags, mode ?? modeOf(undefined, 0o666));
   try {
     return action(descriptor);
   } finally {
@@ -97,7 +114,7 @@ export const contentCalls = withDiskUses({
   },
   open: (path: unknown, flags?: unknown, mode?: unknown): Action<number> => {
     const [at, how, bits] = [pathOf(path), flagsOf(flags), modeOf(mode, 0o666)];
-    return () => files().openFile(at, how, bits);
+    return () => openFile(at, how, bits);
   },
   /**
    * Prepares `fs.read`. `given` holds the offset, length and position, or an object with these fields and

@@ -1,5 +1,4 @@
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
-import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { BroadcastChannel } from '../children/broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
 import { webCrypto } from '../crypto/crypto.ts';
@@ -30,8 +29,7 @@ import { locks } from '../children/locks.ts';
 import { webClients } from '../http/web-socket.ts';
 import { simulatedTemporal } from '../timers/temporal.ts';
 import { createSessionStorage } from './session-storage.ts';
-
-const BLOCKING_HINT = 'Await a promise or a timer: a program that blocks stops the whole simulation.';
+import { SimulatedAtomics } from './atomics.ts';
 
 const navigator = {
   hardwareConcurrency: 1,
@@ -47,26 +45,12 @@ const navigator = {
 };
 
 /**
- * Implements `Atomics.wait`, which programs use as a blocking sleep. No other thread can notify it, so a wait
- * always times out.
- */
-function waitUntilTimeout(cells: Int32Array, at: number, value: number, ms = Infinity): string {
-  if (Atomics.load(cells, at) !== value) return 'not-equal';
-  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', BLOCKING_HINT, waitUntilTimeout);
-  program().kernel.spend(Math.max(0, Number(ms)) * 1000);
-  return 'timed-out';
-}
-
-/**
  * The simulated globals. All programs share these values, so state of one program must come from `program()`.
  * A value that each start needs a copy of belongs in `own`, in {@link globalObject}, which takes precedence.
  */
 const REPLACEMENTS = {
   AbortSignal: SimulatedAbortSignal,
-  Atomics: Object.create(Atomics, {
-    wait: { value: waitUntilTimeout },
-    waitAsync: { value: unsupportedFunction('Atomics.waitAsync', BLOCKING_HINT) },
-  }) as typeof Atomics,
+  Atomics: SimulatedAtomics,
   BroadcastChannel,
   CompressionStream,
   Date: SimulatedDate,

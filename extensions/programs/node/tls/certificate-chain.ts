@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { revocationProblem } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
+import { exceedsPathLength, refuseNameConstraints } from './constraints.ts';
 
 /** OpenSSL's certificate verification errors, by code. */
 const VERIFY_ERRORS = {
@@ -8,9 +9,13 @@ const VERIFY_ERRORS = {
   CERT_NOT_YET_VALID: 'certificate is not yet valid',
   CERT_REVOKED: 'certificate revoked',
   CERT_SIGNATURE_FAILURE: 'certificate signature failure',
+  CRL_HAS_EXPIRED: 'CRL has expired',
+  CRL_NOT_YET_VALID: 'CRL is not yet valid',
+  CRL_SIGNATURE_FAILURE: 'CRL signature failure',
   DEPTH_ZERO_SELF_SIGNED_CERT: 'self-signed certificate',
   INVALID_CA: 'invalid CA certificate',
   INVALID_PURPOSE: 'unsuitable certificate purpose',
+  PATH_LENGTH_EXCEEDED: 'path length constraint exceeded',
   SELF_SIGNED_CERT_IN_CHAIN: 'self-signed certificate in certificate chain',
   UNABLE_TO_GET_CRL: 'unable to get certificate CRL',
   UNABLE_TO_GET_ISSUER_CERT: 'unable to get issuer certificate',
@@ -105,7 +110,9 @@ export function chainProblem(
   if (problem === 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY' && chain.length === 1)
     return 'UNABLE_TO_VERIFY_LEAF_SIGNATURE';
   if (hasInvalidIssuer) return 'INVALID_CA';
-  return hasPurpose ? (problem ?? revocationProblem(chain, revocations)) : 'INVALID_PURPOSE';
+  if (exceedsPathLength(chain)) return 'PATH_LENGTH_EXCEEDED';
+  if (problem === null) refuseNameConstraints(chain);
+  return hasPurpose ? (problem ?? revocationProblem(chain, revocations, now)) : 'INVALID_PURPOSE';
 }
 
 interface Chain {

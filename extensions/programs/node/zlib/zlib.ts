@@ -1,4 +1,4 @@
-import type { Transform } from 'node:stream';
+import { Transform } from 'node:stream';
 import zlib from 'node:zlib';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
@@ -87,10 +87,29 @@ export function withoutThreads<F extends object>(real: F): F {
 
 /** Like Node's `fetch`, the decoders accept a compressed stream that lacks its end. */
 const LENIENT = { finishFlush: zlib.constants.Z_SYNC_FLUSH };
+
+/** Decodes `deflate` with or without zlib's header, as the first byte shows. Some servers leave it out. */
+function createAnyInflate(): Transform {
+  let inflate: Transform | undefined;
+  return new Transform({
+    transform(chunk: Buffer, _encoding, done) {
+      const create = ((chunk[0] ?? 0) & 0x0f) === 8 ? zlib.createInflate : zlib.createInflateRaw;
+      inflate ??= forProgram(() => create(LENIENT))
+        .on('data', (data) => this.push(data))
+        .on('error', (error) => this.destroy(error));
+      inflate.write(chunk, done);
+    },
+    flush(done) {
+      if (inflate === undefined || inflate.readableEnded) done();
+      else inflate.on('end', done).end();
+    },
+  });
+}
+
 const DECODERS = new Map<string, () => Transform>([
   ['gzip', () => zlib.createGunzip(LENIENT)],
   ['x-gzip', () => zlib.createGunzip(LENIENT)],
-  ['deflate', () => zlib.createInflate(LENIENT)],
+  ['deflate', createAnyInflate],
   ['br', () => zlib.createBrotliDecompress({ finishFlush: zlib.constants.BROTLI_OPERATION_FLUSH })],
 ]);
 if (NODE_VERSION >= 24) DECODERS.set('zstd', Reflect.get(zlib, 'createZstdDecompress') as () => Transform);

@@ -60,6 +60,11 @@ export class DiskModules {
     return fileAt(path) ?? fileAt(entry) ?? fileAt(`${entry}/index`) ?? fileAt(`${path}/index`) ?? null;
   }
 
+  /** Whether the package in a folder of the simulated disk has the field `exports`. */
+  hasExports(folder: string): boolean {
+    return 'exports' in this.manifest(folder);
+  }
+
   private manifest(folder: string): Readonly<Record<string, unknown>> {
     return { ...(JSON.parse(this.text(posix.join(folder, 'package.json')) ?? '{}') as object) };
   }

@@ -83,6 +83,21 @@ const NO_INTERFACE: ModuleInterface = { imports: [], exports: [], isAsync: false
 
 const interfaceOf = ({ code }: ModuleRecord): ModuleInterface => code?.interface ?? NO_INTERFACE;
 
+/** The modules that declare a name which a module exports, itself or through `export *`. With several, it is ambiguous. */
+function declarersOf(
+  record: ModuleRecord,
+  name: string,
+  visited = new Set<ModuleRecord>(),
+): readonly ModuleRecord[] {
+  if (visited.has(record)) return [];
+  visited.add(record);
+  const { exports, passedOn = [] } = interfaceOf(record);
+  if (exports.includes(name)) return passedOn.includes(name) ? [] : [record];
+  return record.edges.flatMap(({ entry, target }) =>
+    entry.kind === 'star' ? declarersOf(target, name, visited) : [],
+  );
+}
+
 /** A module whose evaluation has begun. */
 export interface Evaluation {
   readonly namespace: Namespace;
@@ -218,14 +233,17 @@ export class EsModules {
 
   private defineExports(record: ModuleRecord): void {
     const getters = new Map<string, Getter>();
+    const repeated = new Set<string>();
     const sources = new Set([record]);
     for (const source of sources) {
       record.hasLateExports ||= source.code === null;
       for (const [index, name] of interfaceOf(source).exports.entries())
-        if (!getters.has(name) && (source === record || name !== 'default'))
-          getters.set(name, this.getterOf(source, index));
+        if (getters.has(name)) repeated.add(name);
+        else if (source === record || name !== 'default') getters.set(name, this.getterOf(source, index));
       for (const { entry, target } of source.edges) if (entry.kind === 'star') sources.add(target);
     }
+    if (this.host.isStrict(record.path))
+      for (const name of repeated) if (declarersOf(record, name).length > 1) getters.delete(name);
     for (const name of [...getters.keys()].sort())
       Object.defineProperty(record.namespace, name, { get: getters.get(name) as Getter, enumerable: true });
     if (!record.hasLateExports) Object.preventExtensions(record.namespace);

@@ -8,6 +8,7 @@ import { packageFolders } from './module-class.ts';
 import type { Module } from './module-class.ts';
 import type { ProjectModules } from './project-modules.ts';
 import type { Condition } from './resolver.ts';
+import { unsupported } from '../../node/unsupported/unsupported.ts';
 
 /** The extensions that `import` accepts. A file without one is JavaScript. */
 const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node))?$/;
@@ -160,6 +161,13 @@ export class ModuleFinder {
     const isProjectFile = (path: string): boolean => this.project.files.at(path) instanceof Buffer;
     const extensions = [...this.extensions(), ...(isStrict ? [] : ['.ts'])];
     for (const base of isPath(specifier) ? [folder] : new Set([...packageFolders(folder), ...more])) {
+      const [name] = /^(?![./])(?:@[^/]*\/)?[^/]+/.exec(specifier) ?? [];
+      if (name !== undefined && this.disk.hasExports(posix.join(base, name)))
+        unsupported(
+          `the field exports of ${name} on the simulated disk`,
+          'Install the package in the project.',
+          urlOf,
+        );
       const found = this.disk.resolve(posix.resolve(base, specifier), extensions, isProjectFile);
       if (found === null) continue;
       const canonical = this.disk.text(found) === null ? this.project.resolve(found, found, 'require') : null;

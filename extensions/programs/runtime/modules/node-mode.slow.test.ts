@@ -9,6 +9,11 @@ const FILES = {
   'greeting.js': "export const greeting = 'hello';",
   'typed.ts': 'export const typed: number = 1; export type Count = number;',
   'folder/index.js': 'export const inner = 1;',
+  'other.js': "export const greeting = 'other';",
+  'again.js': "export { greeting } from './greeting.js';",
+  'conflict.js': "export * from './greeting.js'; export * from './other.js';",
+  'twice.js': "export * from './greeting.js'; export * from './again.js';",
+  'shadowed.js': "export * from './conflict.js'; export const greeting = 1;",
   'data.json': { name: 'data' },
   'plain.cjs': 'exports.seen = 1; Object.assign(exports, { hidden: 2 });',
   'passed-on.cjs': "module.exports = require('./plain.cjs');",
@@ -38,12 +43,14 @@ const REFUSED = [
   "import { hidden } from './plain.cjs';",
   "import * as all from './plain.cjs'; all.hidden.toFixed();",
   "(await import('./plain.cjs')).hidden.toFixed();",
+  "import { greeting } from './conflict.js';",
   "require('node:fs');",
   'String(__dirname);',
   `${REQUIRE} load('./typed');`,
 ];
 
 const ACCEPTED = [
+  "import { greeting } from './twice.js'; import { greeting as own } from './shadowed.js';",
   "import './greeting.js?again'; import './folder/index.js'; import '#greeting'; import '#path';",
   "import { part } from 'old'; import 'old/lib/part.js'; import 'folder-main'; import 'bare'; import 'new/part';",
   "import data from './data.json' with { type: 'json' }; data.name.trim();",

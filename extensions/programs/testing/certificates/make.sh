@@ -53,3 +53,27 @@ certificate short server $early 20260101120100Z authority "$names"
 signer=(-config "$work/ca.conf" -cert authority.pem -keyfile authority.pem)
 openssl ca "${signer[@]}" -revoke server.pem 2> /dev/null
 openssl ca "${signer[@]}" -gencrl -crl_lastupdate $early -crl_nextupdate $late -out revoked.pem 2> /dev/null
+
+# Chains with constraints, and revocation lists that are not valid. A chain's file ends with its intermediate CA.
+cd constrained
+: > "$work/index"
+certificate forger 'Strict authority' $early $late self "$authority"
+certificate strict 'Strict authority' $early $late self "$authority,pathlen:0"
+certificate below 'Too deep' $early $late strict "$authority"
+certificate naming 'Naming authority' $early $late self "$authority" 'nameConstraints=permitted;DNS:.example'
+certificate within server $early $late strict "$names"
+certificate too-long server $early $late below "$names"
+certificate named server $early $late naming "$names"
+cat "$work/below.crt" >> too-long.pem
+cat "$work/strict.crt" "$work/naming.crt" > trusted.pem
+
+# list NAME ISSUER FROM TO
+list() {
+  openssl ca -config "$work/ca.conf" -cert "$2.pem" -keyfile "$2.pem" -gencrl -crl_lastupdate "$3" -crl_nextupdate "$4" \
+    -out "$1.crl" 2> /dev/null
+}
+list current strict $early $late
+list expired strict $early 20010101000000Z
+list future strict 21800101000000Z $late
+list forged forger $early $late
+rm forger.pem strict.pem below.pem naming.pem

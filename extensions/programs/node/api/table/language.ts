@@ -109,8 +109,8 @@ export const LANGUAGE: ApiTable = {
     pure: 'byteLength detached maxByteLength resizable resize slice transfer transferToFixedLength',
   },
   'globalThis.Atomics': {
-    pure: 'add and compareExchange exchange isLockFree load notify or pause store sub xor',
-    simulated: 'wait',
+    pure: 'add and compareExchange exchange isLockFree load or pause store sub xor',
+    simulated: 'notify wait',
     refused: 'waitAsync',
   },
   'globalThis.Uint8Array': { pure: 'from fromBase64 fromHex of' },

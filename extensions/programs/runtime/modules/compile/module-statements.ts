@@ -92,9 +92,13 @@ export class ModuleStatements {
     const getters = [...this.exports.values()].map((local) => `() => ${this.bindings.get(local) ?? local}`);
     const variables = this.imports.map(({ variable }) => variable).join(', ');
     const linked = format === 'module' ? `const [${variables}] = ${CONTEXT}.imports; ` : '';
+    const isImported = (local: string): boolean =>
+      this.bindings.has(local) || this.imports.some(({ variable }) => local.split(/[.[]/)[0] === variable);
+    const passedOn = [...this.exports].filter(([, local]) => isImported(local)).map(([name]) => name);
     return {
       imports: this.imports.map(({ variable: _variable, ...entry }) => entry),
       exports: [...this.exports.keys()],
+      ...(passedOn.length > 0 && { passedOn }),
       isAsync,
       prelude: `${linked}${this.setup}${CONTEXT}.define([${getters.join(', ')}]);`,
     };

@@ -25,6 +25,8 @@ export interface ModuleInterface {
   readonly imports: readonly ImportEntry[];
   /** The exported names, in the order of the getters that the module passes to `define`. */
   readonly exports: readonly string[];
+  /** Those of the exported names that the module does not declare, but imports. Absent if there are none. */
+  readonly passedOn?: readonly string[];
   /** Whether the module has a top-level `await`. */
   readonly isAsync: boolean;
   /** Statements on one line that run before the module's code. */
