@@ -118,19 +118,21 @@ function withAbort(...options: string[]) {
   return { command, ...command('--system', './system.mjs', ...options) };
 }
 
+const fieldOf = (json: string, name: string): object => (JSON.parse(json) as Record<string, object>)[name];
+
 it('reports the seed of a campaign in which a program aborts V8', () => {
   const { status, stdout, stderr } = withAbort('--seeds', '1..50', '--jobs', '2');
   expect(stderr).toMatch(/V8 aborted the process in seed \d/);
   expect(status).toBe(1);
-  expect(JSON.stringify(JSON.parse(stdout).failures)).toMatch(/no-crash.*makes V8 abort/);
+  expect(JSON.stringify(fieldOf(stdout, 'failures'))).toMatch(/no-crash.*makes V8 abort/);
 });
 
 it('writes a trace of a run that aborts V8, which replays to the same failure', () => {
   const { command, status, stdout } = withAbort('--seed', '1');
-  const [trace] = /[^"]*trace\.jsonl/.exec(stdout);
+  const [trace = ''] = /[^"]*trace\.jsonl/.exec(stdout) ?? [];
   const replay = command('replay', trace);
-  expect([status, replay.status]).toEqual([1, 1]);
-  expect(JSON.parse(replay.stdout).violation).toEqual(JSON.parse(stdout).violation);
+  expect({ run: status, replay: replay.status }).toEqual({ run: 1, replay: 1 });
+  expect(fieldOf(replay.stdout, 'violation')).toMatchObject(fieldOf(stdout, 'violation'));
 });
 
 /** The user CPU time of the process that a supervisor has started. */
@@ -178,7 +180,7 @@ it.runIf(process.platform === 'linux')(
     command.stdout.setEncoding('utf8').on('data', (piece: string) => (output += piece));
     // The first line of progress.
     await once(command.stderr, 'data');
-    process.kill(-command.pid, 'SIGINT');
+    process.kill(-Number(command.pid), 'SIGINT');
     expect(await closed).toEqual([130, null]);
     expect(output).toContain('--resume');
   },

@@ -47,7 +47,8 @@ const USES: Record<keyof typeof REFUSED_OPTIONS, readonly [option: string, code:
 };
 
 const KNOWN = Object.entries(USES).filter(
-  ([api, [option]]) => NODE_VERSION >= REFUSED_OPTIONS[api][option].since,
+  ([api, [option]]) =>
+    NODE_VERSION >= (REFUSED_OPTIONS as Record<string, Record<string, { since: number }>>)[api][option].since,
 );
 
 it.each(KNOWN)(

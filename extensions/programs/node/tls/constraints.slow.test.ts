@@ -19,7 +19,8 @@ it.each([
     cwd: FOLDER,
     encoding: 'utf8',
   });
-  expect([real.trim(), ...(await logsWith(name))]).toEqual([expected, expected]);
+  expect(real.trim()).toBe(expected);
+  expect(await logsWith(name)).toEqual([expected]);
 });
 
 it('refuses a CA with name constraints', async () => {

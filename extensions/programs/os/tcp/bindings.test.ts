@@ -4,13 +4,14 @@ import { httpClient, program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
 import { SECOND, defineSystem } from '../../../../sim/index.ts';
 import { runProgram } from '../../testing/run-program.ts';
+import type { ScriptWorld } from '../../script/script-world.ts';
 
 const CALLER = `
   exports.ask = (url) => fetch(url).then((response) => response.text(), (error) => error.cause.message);
   exports.send = (host) => void require('dgram').createSocket('udp4').send('ping', 8080, host);`;
 
 /** Starts a server that listens on the host that an expression gives, and a caller. Returns the result of an action. */
-async function withServer(host: string, action, machine?: string) {
+async function withServer(host: string, action: (world: ScriptWorld) => Promise<unknown>, machine?: string) {
   const server = `
     (async () => {
       const host = ${host};
@@ -28,7 +29,7 @@ async function withServer(host: string, action, machine?: string) {
   return result;
 }
 
-const ask = (url: string) => (world) => world.call('caller', 'ask', url);
+const ask = (url: string) => (world: ScriptWorld) => world.call('caller', 'ask', url);
 
 it.each(['127.0.0.1', 'localhost', '::1'])(
   'refuses another machine at a server on %s, and says why',
@@ -58,7 +59,7 @@ it.each([
 });
 
 it('lets a script reach a server on loopback', async () => {
-  const fetchText = async (world) => (await world.fetch('http://server:8080/')).text();
+  const fetchText = async (world: ScriptWorld) => (await world.fetch('http://server:8080/')).text();
   expect(await withServer("'127.0.0.1'", fetchText)).toBe('served');
 });
 

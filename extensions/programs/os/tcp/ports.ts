@@ -11,6 +11,8 @@ import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 import { ANY_ADDRESS, Bindings, EVERYWHERE, PUBLIC } from './bindings.ts';
 import type { Bound } from './bindings.ts';
+import { DEFAULT_BACKLOG, overflows } from './listener.ts';
+import type { Listener } from './listener.ts';
 
 /** Latency of the loopback interface. */
 const LOOPBACK_MICROS = 20;
@@ -20,22 +22,11 @@ const LOOPBACK_MICROS = 20;
  */
 const ARP_CACHE_MICROS = 35 * SECOND;
 
-/** Node's default for the `backlog` of `listen`. */
-const DEFAULT_BACKLOG = 511;
-
 const MIN_EPHEMERAL_PORT = 32_768;
 const MAX_EPHEMERAL_PORT = 60_999;
 
 /** The protocol of a port. */
 export type Protocol = 'tcp' | 'udp';
-
-interface Listener extends Bound {
-  readonly accept: (connection: Connection) => void;
-  /** The length of the accept queue. */
-  backlog: number;
-  /** Whether the listener keeps the program alive. */
-  isReferenced: boolean;
-}
 
 interface Receiver extends Bound {
   readonly receive: (from: NodeIndex, message: Datagram) => void;
@@ -76,11 +67,6 @@ export class Ports implements ConnectionHost {
   private readonly called = new Set<NodeIndex>();
   /** Whether the next connection that sends data to another machine goes silent. */
   private silencesNext = false;
-  /**
-   * For each listener, the number of connection requests that arrived at the instant `at`, before the program
-   * could accept any of them.
-   */
-  private queue = { at: -1, lengths: new Map<Listener, number>() };
   /**
    * The `Ports` of the main program and all its children, even exited ones. They all share this one array.
    */
@@ -492,7 +478,7 @@ export class Ports implements ConnectionHost {
     // A duplicate SYN means that the SYN-ACK was lost.
     const opened = this.byId.server.get(id);
     if (opened !== undefined) opened.discardHandshakeRtt();
-    else if (this.overflows(listener)) return;
+    else if (overflows(listener, this.now)) return;
     else {
       if (!this.queuesConnections) this.markAccepted();
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
@@ -503,17 +489,6 @@ export class Ports implements ConnectionHost {
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
     // On loopback the kernel completes the handshake at once, and the server is notified first.
     if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.establishLoopback();
-  }
-
-  /**
-   * Counts a connection request, and returns whether Linux would drop it. Requests that wait for a busy or paused program are all
-   * handled at one instant, and the accept queue has room for one more than its backlog.
-   */
-  private overflows(listener: Listener): boolean {
-    if (this.queue.at !== this.now) this.queue = { at: this.now, lengths: new Map() };
-    const length = this.queue.lengths.get(listener) ?? 0;
-    this.queue.lengths.set(listener, length + 1);
-    return length > listener.backlog;
   }
 
   private sendReset(from: NodeIndex, id: string, to: 'client' | 'server'): void {

@@ -221,7 +221,10 @@ export class Loader implements ProgramLoader {
   }
 
   private visibleExports(path: string, importer: string): readonly string[] | null {
-    const isReal = this.project.realPath(path) !== null && this.disk.text(path) === null;
+    const isReal =
+      this.project.realPath(path) !== null &&
+      this.disk.text(path) === null &&
+      !this.project.isReplacement(path);
     if (!isReal || TYPESCRIPT_FILE.test(path) || !this.finder.isStrict(importer)) return null;
     return outsideProgram(() => commonJsExports(this.project, path));
   }

@@ -82,7 +82,13 @@ it.each(REFUSED)('the command node refuses, as Node does: %s', async (code) => {
 
 it.each(ACCEPTED)('the command node loads, as Node does: %s', async (code) => {
   const cwd = projectWith(code);
-  expect([realLines(cwd, 'app.js'), await logsOf('node app.js', { cwd })]).toEqual([['loaded'], ['loaded']]);
+  expect(realLines(cwd, 'app.js')).toEqual(['loaded']);
+  expect(await logsOf('node app.js', { cwd })).toEqual(['loaded']);
+});
+
+it('stays lenient with the replacement of a package', async () => {
+  const cwd = projectWith("import { hidden } from 'old';");
+  expect(await logsOf('node app.js', { cwd, replace: { old: `${cwd}/plain.cjs` } })).toEqual(['loaded']);
 });
 
 it.each(['tsx app.js', 'node --import tsx app.js', 'node registers.js'])(

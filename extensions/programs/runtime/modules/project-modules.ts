@@ -122,6 +122,11 @@ export class ProjectModules {
     return file !== undefined && file !== this.realPath(importer);
   }
 
+  /** Whether a module is the user's replacement for a package. Node never loads it, so its rules do not apply. */
+  isReplacement(path: string): boolean {
+    return [...this.replacements.values()].includes(this.realPath(path) ?? '');
+  }
+
   /** Resolves a specifier, with caching. `importer` is a simulated path, and need not exist. With `isStrict`, only Node's own rules apply. */
   resolve(specifier: string, importer: string, condition: Condition, isStrict = false): Resolved {
     const cache = this.resolved[isStrict ? (`strict ${condition}` as const) : condition];
@@ -300,7 +305,7 @@ export class ProjectModules {
     const isStripped =
       this.mode.stripsTypes && language === 'ts' && configured.experimentalDecorators !== true;
     const compilerOptions = isStripped ? TYPE_STRIPPING : configured;
-    const isStrict = this.mode.isStrict && (language === 'js' || isStripped);
+    const isStrict = this.mode.isStrict && (language === 'js' || isStripped) && !this.isReplacement(path);
     const { module = '', emitDecoratorMetadata = false } = compilerOptions;
     const targetsCommonJs = module === '' ? emitDecoratorMetadata : /^(?:commonjs|node)/i.test(module);
     const emitsCommonJs = isTyped && !isModule && (isCommonJs || targetsCommonJs) && this.allowsCommonJs;
