@@ -1,5 +1,4 @@
-import type { Bound } from '../../os/tcp/bindings.ts';
-import type { Protocol } from '../../os/tcp/ports.ts';
+import type { Bound, Protocol } from '../../os/tcp/bindings.ts';
 import { program } from '../../runtime/current.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 

@@ -13,7 +13,7 @@ import type { Watcher } from '../disk/file-store.ts';
 import { FILE_SYSTEMS } from '../disk/power-loss/disk-models.ts';
 import type { LossRules } from '../disk/power-loss/disk-models.ts';
 import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
-import type { Protocol } from '../tcp/ports.ts';
+import type { Protocol } from '../tcp/bindings.ts';
 
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];

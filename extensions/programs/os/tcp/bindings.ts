@@ -1,3 +1,6 @@
+import type { NodeIndex } from '../../../../sim/index.ts';
+import type { Datagram } from './segment.ts';
+
 /** The address under which other machines reach a machine. It stands for the addresses of all its nodes. */
 export const PUBLIC = 'public';
 
@@ -39,6 +42,14 @@ function overlap(one: Binding, other: Binding): boolean {
 /** A socket that is bound to a port, or to the path of a Unix domain socket. */
 export interface Bound extends Binding {
   readonly port: number | string;
+}
+
+/** The protocol of a port. */
+export type Protocol = 'tcp' | 'udp';
+
+/** A bound UDP socket. */
+export interface Receiver extends Bound {
+  readonly receive: (from: NodeIndex, message: Datagram) => void;
 }
 
 /** The bound sockets of one program and one protocol, oldest first. */

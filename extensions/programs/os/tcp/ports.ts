@@ -10,7 +10,7 @@ import type { ConnectionHost } from './connection-host.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 import { ANY_ADDRESS, Bindings, EVERYWHERE, PUBLIC } from './bindings.ts';
-import type { Bound } from './bindings.ts';
+import type { Bound, Protocol, Receiver } from './bindings.ts';
 import { DEFAULT_BACKLOG, overflows } from './listener.ts';
 import type { Listener } from './listener.ts';
 
@@ -24,13 +24,6 @@ const ARP_CACHE_MICROS = 35 * SECOND;
 
 const MIN_EPHEMERAL_PORT = 32_768;
 const MAX_EPHEMERAL_PORT = 60_999;
-
-/** The protocol of a port. */
-export type Protocol = 'tcp' | 'udp';
-
-interface Receiver extends Bound {
-  readonly receive: (from: NodeIndex, message: Datagram) => void;
-}
 
 /** The network ports and TCP connections of one program. */
 export class Ports implements ConnectionHost {
