@@ -3,6 +3,7 @@ import type { Subject } from './experiments/probes/probe.ts';
 import type { CheckFinding } from './experiments/verdict/finding.ts';
 import type { MissingHost } from '../programs/api/simulation.ts';
 import type { Cause } from './causes/causes.ts';
+import { plainTableName } from './experiments/protocols/sql.ts';
 import type { CheckShard } from './shard.ts';
 import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
 import type { Claim, Outcome, Verdict } from '../../reports/verdict/verdict.ts';
@@ -31,6 +32,10 @@ export interface UnracedPair {
 export const OUT_OF_TIME = 'the time ran out';
 /** The reason given for a route whose method promises a change that none of its requests has made. */
 export const NEVER_CHANGED = 'none of its requests changed any data';
+/** The reason given for a route that has changed data only when its request was no longer watched. */
+export const WRITES_LATE = 'it writes only after its response, later than Lockstep waits';
+/** The end of the note about a Redis database that is too large for a copy. */
+export const EMPTY_COPY = 'its copy started empty (--disposable uses the original)';
 /** Like {@link OUT_OF_TIME}, for a budget in experiments. */
 export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 /** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
@@ -133,6 +138,8 @@ export interface CheckReport {
   readonly mayHaveChangedOriginal?: boolean;
   /** Whether an original database is known to have changed, which fails the check. */
   readonly hasChangedOriginal?: boolean;
+  /** Those of `notes` that leave the check incomplete. */
+  readonly omissions?: readonly string[];
   /** Sentences about further limits of this check. */
   readonly notes: readonly string[];
   readonly experiments: number;
@@ -150,6 +157,17 @@ export interface CheckReport {
 /** The routes that were not checked in full. */
 export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly UncheckedRoute[] {
   return [...unchecked, ...partlyChecked];
+}
+
+/**
+ * The tables that were taken for logs, and in which a request has lost a row although it reported success. Another program
+ * may rely on such a table, as on an outbox, and only the user knows.
+ */
+export function doubtfulTables({ minor, logTables }: CheckReport): readonly string[] {
+  const lost = minor
+    .map((finding) => (finding.ifRead?.finding ?? finding).defect)
+    .flatMap(({ mechanism, tables }) => (mechanism.startsWith('ignored-') ? tables : []));
+  return logTables.filter((table) => lost.some((each) => plainTableName(each) === plainTableName(table)));
 }
 
 /** Counts the findings that do not fail a check. */
@@ -183,6 +201,8 @@ export function checkVerdict(report: CheckReport): Verdict {
       ...claims('undecided', [
         ...gapsOf(report).map(({ route }) => route),
         ...unproven,
+        ...(report.omissions ?? []),
+        ...doubtfulTables(report),
         ...(cutShort === undefined ? [] : ['the remaining experiments']),
         ...(report.mayHaveChangedOriginal === true ? [ORIGINALS] : []),
       ]),

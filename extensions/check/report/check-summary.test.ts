@@ -99,6 +99,20 @@ it.each<[string, CheckReport, string, string]>([
   expect(checkResult({ ...report, requiresComplete: true })).toBe('incomplete');
 });
 
+it('is incomplete if the copy of a Redis database has started empty', () => {
+  expect(summaryOf(reportOf({ 'PUT /a': RAN }, { omissions: ['keys'] }))).toMatch(/^INCOMPLETE/);
+});
+
+it.each([
+  ['ignored-error', /^INCOMPLETE[^]*its row in outbox is lost.*under ignore/],
+  ['race', /^PASSED/],
+])('judges a minor finding of the mechanism %s in a table that nothing reads', (mechanism, expected) => {
+  const minor = [
+    { ...findingOf('half-done PUT /a', 0), defect: { mechanism, tables: ['outbox'], calls: [] } },
+  ];
+  expect(summaryOf(reportOf({ 'PUT /a': RAN }, { minor, logTables: ['outbox'] }))).toMatch(expected);
+});
+
 it('names what is not compared', () => {
   const report = reportOf(
     { 'PUT /a': RAN },

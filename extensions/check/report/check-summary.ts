@@ -1,6 +1,13 @@
 import { count, duration, formatCount, printable } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
-import { LEFT_BY_STALL, OUT_OF_EXPERIMENTS, OUT_OF_TIME, checkVerdict, gapsOf } from '../check-report.ts';
+import {
+  LEFT_BY_STALL,
+  OUT_OF_EXPERIMENTS,
+  OUT_OF_TIME,
+  checkVerdict,
+  doubtfulTables,
+  gapsOf,
+} from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
 import { nodeFor } from '../../programs/api/simulation.ts';
 import { groupFindings } from './finding-groups.ts';
@@ -211,6 +218,13 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
               ({ entry, causeIds }) => `the id ${entry} has covered: ${causeIds.join('; ')}`,
             ),
           ],
+    ),
+    ...named(
+      'undecided',
+      doubtfulTables(report).map(
+        (name) =>
+          `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
+      ),
     ),
     ...named(
       'unproven',

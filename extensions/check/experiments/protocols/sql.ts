@@ -1,6 +1,6 @@
 import { classify } from '../sql/classify.ts';
-import { statementsOf } from '../sql/statement.ts';
-import type { Statement } from '../sql/statement.ts';
+import { statementsOf } from '../../../programs/api/sql.ts';
+import type { Statement } from '../../../programs/api/sql.ts';
 import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';
 import { ANY_TABLE } from './protocol.ts';

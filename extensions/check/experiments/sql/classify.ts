@@ -1,6 +1,5 @@
-import type { Statement } from './statement.ts';
-import { commonTableNames, isCatalog, tableReferences } from './tables.ts';
-import type { TableReference } from './tables.ts';
+import type { Statement, TableReference } from '../../../programs/api/sql.ts';
+import { commonTableNames, isCatalog, tableReferences } from '../../../programs/api/sql.ts';
 
 /** What a statement does. Anything that is not recognised is `unknown`, and may read and write any table. */
 export type Classification =

@@ -1,8 +1,7 @@
 import { ANY_TABLE } from '../protocols/protocol.ts';
 import type { Operation } from '../protocols/protocol.ts';
 import { plainTableName } from '../protocols/sql.ts';
-import { statementsOf } from '../sql/statement.ts';
-import { tableReferences } from '../sql/tables.ts';
+import { statementsOf, tableReferences } from '../../../programs/api/sql.ts';
 import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';
 

@@ -1,5 +1,4 @@
-import type { Statement } from '../../experiments/sql/statement.ts';
-import type { TableReference } from '../../experiments/sql/tables.ts';
+import type { Statement, TableReference } from '../../../programs/api/sql.ts';
 
 /** Where a dialect has the names of databases as values. */
 export interface NameSources {

@@ -1,7 +1,6 @@
 import type { Unit } from '../../experiments/protocols/protocol.ts';
-import { statementsOf } from '../../experiments/sql/statement.ts';
-import type { Statement } from '../../experiments/sql/statement.ts';
-import type { Syntax } from '../../../programs/api/sql.ts';
+import { statementsOf } from '../../../programs/api/sql.ts';
+import type { Statement, Syntax } from '../../../programs/api/sql.ts';
 
 /** What a server gets in place of a unit of an experiment whose effect no restore would undo. */
 export interface Substitute {

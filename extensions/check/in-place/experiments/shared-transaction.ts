@@ -1,7 +1,6 @@
 import type { Call } from '../../experiments/lab/actor.ts';
-import { statementsOf } from '../../experiments/sql/statement.ts';
-import type { Statement } from '../../experiments/sql/statement.ts';
-import { POSTGRES } from '../../../programs/api/sql.ts';
+import { POSTGRES, statementsOf } from '../../../programs/api/sql.ts';
+import type { Statement } from '../../../programs/api/sql.ts';
 import { PostgresError, firstValue } from '../databases/postgres/postgres-session.ts';
 import { TransactionStore } from '../databases/postgres/transaction-store.ts';
 import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';

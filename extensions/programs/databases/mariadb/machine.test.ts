@@ -22,7 +22,12 @@ async function started() {
   });
   const [admin, check] = [{ selectRows: vi.fn(() => []), execute: vi.fn(), query: vi.fn() }, vi.fn(() => [])];
   const machine = new MariaMachine(
-    { name: 'shop', server, watched: { check, stateOutcome: null }, transactions: 0 },
+    {
+      name: 'shop',
+      server,
+      watched: { check, stateOutcome: null, emptyTables: { record() {} } },
+      transactions: 0,
+    },
     program,
     admin,
   );

@@ -136,6 +136,7 @@ export class MariaMachine {
         for (const client of this.clients) await this.reply(client);
         if (this.isStale)
           for (const note of await watched.check(this.adminSession)) program.kernel.note(note);
+        watched.emptyTables.record(program);
         if (watched.stateOutcome !== null) recordQuery(program, 'the state', ...watched.stateOutcome);
       } catch (error) {
         throw server.explainError(error);

@@ -17,6 +17,8 @@ import { expectKnown, folderInStack } from '../../runtime/program.ts';
 import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
+import { checkInvariantQueries } from '../shared/invariant-queries.ts';
+import { MARIADB } from '../shared/sql-tokens.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
@@ -89,6 +91,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   const given: Partial<MariadbOptions> = { ...options };
   expectKnown('mariadb', given, ['database', 'schema', 'migrate', 'state', 'invariants', 'localhost']);
   const { database: name, schema = [], migrate, state = null, invariants = {} } = given;
+  checkInvariantQueries('mariadb', invariants, MARIADB);
   if (typeof name !== 'string' || name === '')
     throw new TypeError("mariadb: name the database that clients use: mariadb({ database: 'shop' })");
   expectMigrate('mariadb', migrate);

@@ -1,4 +1,7 @@
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
+import { EmptyTables } from '../shared/empty-tables.ts';
+import { tablesNeededBy } from '../shared/invariant-queries.ts';
+import { MARIADB } from '../shared/sql-tokens.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { InvariantNote, Row, UnavailableResult, WatchedQueries } from '../shared/invariants.ts';
 import type { AdminSession } from './admin-session.ts';
@@ -13,11 +16,13 @@ export class WatchedRows {
   rows: readonly Row[] | undefined = undefined;
   /** The `state` query with the reason why it has last failed, if it has. Null until it has been run. */
   stateOutcome: readonly [query: string, problem: string | null] | null = null;
+  readonly emptyTables: EmptyTables;
   private readonly watched: WatchedQueries;
   private readonly results = new InvariantResults();
 
   constructor(watched: WatchedQueries) {
     this.watched = watched;
+    this.emptyTables = new EmptyTables(watched.invariants, (query) => tablesNeededBy(query, MARIADB));
   }
 
   /**
@@ -37,6 +42,11 @@ export class WatchedRows {
         ...this.results.update(description, 'cause' in result ? result : result.slice(0, MAX_SHOWN_ROWS)),
       );
     }
+    await this.emptyTables.update(async (table) => {
+      await session.send(`select 1 from ${table} limit 1`);
+      const response = session.takeResponse();
+      return response?.kind === 'rows' && rowsOf(response).length > 0;
+    });
     return notes;
   }
 }

@@ -61,7 +61,7 @@ it('checks an invariant when a write begins and ends, and notes each new result'
   request({ insert: 'items' });
   expect(await round(batch({ n: -1 }))).toEqual([{ ...note, broken: [{ n: -1 }] }]);
   respond();
-  expect(await round(batch(), batch({ name: 'items' }))).toEqual([note]);
+  expect(await round(batch(), batch({ name: 'items' }), batch({ n: 1 }))).toEqual([note]);
 
   // A query that has timed out is repeated once the node's clock has caught up.
   request({ commitTransaction: 1 });

@@ -1,5 +1,6 @@
 import { ConfigurationError } from '../../../../platform/programs/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { EmptyTables } from '../shared/empty-tables.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, UnavailableResult } from '../shared/invariants.ts';
 import { recordQuery } from '../shared/query-outcomes.ts';
@@ -39,6 +40,7 @@ export class MongoMemberProtocol implements ServerProtocol {
   private readonly program: RunningProgram;
   private readonly admin: AdminClient;
   private readonly watched: WatchedCollections;
+  private emptyTables: EmptyTables<MongodbQuery> | undefined;
   private readonly results = new InvariantResults();
   /** The number of each transaction, by its session and `txnNumber`. */
   private readonly transactions = new Map<string, number>();
@@ -111,6 +113,13 @@ export class MongoMemberProtocol implements ServerProtocol {
       for (const note of result === null ? [] : this.results.update(description, result))
         this.program.kernel.note(note);
     }
+    this.emptyTables ??= new EmptyTables(invariants, collectionsNeededBy);
+    await this.emptyTables.update(async (collection) => {
+      if (!this.collections.has(collection) || this.isStale) return false;
+      const found = await this.select({ collection }, 1);
+      return Array.isArray(found) && found.length > 0;
+    });
+    this.emptyTables.record(this.program);
   }
 
   private async exists(name: string): Promise<boolean> {
@@ -165,4 +174,9 @@ export class MongoMemberProtocol implements ServerProtocol {
     }
     throw new ConfigurationError(`database query on ${collection}: ${errmsg ?? ''}`);
   }
+}
+
+/** A query without conditions says that its collection must stay empty. Any other needs documents. */
+function collectionsNeededBy({ collection, filter = {}, pipeline = [] }: MongodbQuery): readonly string[] {
+  return Object.keys(filter).length + pipeline.length === 0 ? [] : [collection];
 }

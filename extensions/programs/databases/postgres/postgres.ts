@@ -18,6 +18,8 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DatabaseData } from './database-data.ts';
 import { DatabaseMachine } from './machine.ts';
 import { toRunAbortError } from '../shared/real-tasks.ts';
+import { checkInvariantQueries } from '../shared/invariant-queries.ts';
+import { POSTGRES } from '../shared/sql-tokens.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
@@ -110,6 +112,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   ]);
   const { database, schema, migrate, state = null, invariants = {} } = options;
   expectMigrate('postgres', migrate);
+  checkInvariantQueries('postgres', invariants, POSTGRES);
   const standby = standbySettings(options);
   if (database !== undefined && (typeof database !== 'string' || database === ''))
     throw new TypeError("postgres: database must be a name, such as 'shop'");

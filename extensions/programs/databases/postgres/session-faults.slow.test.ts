@@ -96,6 +96,7 @@ it('names what unanswered requests wait for, also if no property is violated', a
   const system = defineSystem({
     nodes: { db: postgres(), app, ann: httpClient() },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    defaultProperties: false,
   });
   const requests = [2, 3].map((second) => ({
     at: second * SECOND,

@@ -26,7 +26,7 @@ it.each([
 ])('checks only the available results of its own invariants (case %#)', (family, checks, messages) => {
   const violations: unknown[] = [];
   const report = { exercise: vi.fn(), violate: (_id: string, details: unknown) => violations.push(details) };
-  const monitor = family.monitor({}, report);
+  const monitor = family.monitor({ state: () => undefined }, report);
   for (const each of [
     null,
     'text',

@@ -2,6 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { defineExcuse, propertyIdOf } from '../../../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../../../sim/index.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
+import { programOf } from '../../runtime/program-states.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { emptyTablesIn } from './empty-tables.ts';
 
 /** The queries that properties run against a database after each commit. */
 export interface WatchedQueries {
@@ -80,12 +83,14 @@ function invariantsProperty(
   return {
     name: id,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
-    monitor(_view, report) {
+    monitor(view, report) {
       /** Why a query has no result at the moment, by node and invariant. */
       const unavailable = new Map<string, string>();
+      let server: RunningProgram | undefined;
       return {
         onNote(node, note) {
           if (!isInvariantNote(note) || !covers(note.sentence)) return;
+          server ??= programOf(view.state(node));
           const key = `${node} ${note.sentence}`;
           if (note.unavailable !== undefined) return void unavailable.set(key, note.unavailable.message);
           unavailable.delete(key);
@@ -97,6 +102,12 @@ function invariantsProperty(
         },
         onEnd() {
           for (const message of unavailable.values()) report.excuse?.(id, QUERY_FAILS, message);
+          const covered = [...(server === undefined ? [] : emptyTablesIn(server))].filter(([each]) =>
+            covers(each),
+          );
+          if (covered.length === 0 || covered.some(([, tables]) => tables.length === 0)) return;
+          const names = [...new Set(covered.flatMap(([, tables]) => tables))].join(' and ');
+          report.couldNotFail?.(id, `because ${names} never had a row: send a request that adds one`);
         },
       };
     },

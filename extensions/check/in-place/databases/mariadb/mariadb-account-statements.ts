@@ -1,4 +1,4 @@
-import type { Statement } from '../../../experiments/sql/statement.ts';
+import type { Statement } from '../../../../programs/api/sql.ts';
 
 /** These statements take privileges away from the accounts that they list. */
 const REMOVALS = ['drop|rename user|role', 'create or replace user|role'];

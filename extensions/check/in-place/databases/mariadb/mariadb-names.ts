@@ -1,5 +1,4 @@
-import type { Statement } from '../../../experiments/sql/statement.ts';
-import type { TableReference } from '../../../experiments/sql/tables.ts';
+import type { Statement, TableReference } from '../../../../programs/api/sql.ts';
 
 /** Matches the server's own databases, which are not copied. */
 export const SYSTEM_DATABASE = /^(?:mysql|sys|information_schema|performance_schema)$/i;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { MARIADB } from '../../../../programs/databases/shared/sql-tokens.ts';
 import { installClients } from '../../../../programs/databases/shared/testing/install-clients.ts';
-import { statementsOf } from '../../../experiments/sql/statement.ts';
+import { statementsOf } from '../../../../programs/api/sql.ts';
 import { ExperimentHub } from '../../testing/experiment-hub.ts';
 import { IS_MYSQL, TestMariadb } from '../../testing/mariadb-server.ts';
 import { connect, runSql } from '../../testing/sql-clients.ts';

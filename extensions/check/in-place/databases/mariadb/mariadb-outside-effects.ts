@@ -1,8 +1,7 @@
 import type { Unit } from '../../../experiments/protocols/protocol.ts';
-import { statementsOf } from '../../../experiments/sql/statement.ts';
-import type { Statement } from '../../../experiments/sql/statement.ts';
+import { statementsOf } from '../../../../programs/api/sql.ts';
+import type { Statement, Syntax } from '../../../../programs/api/sql.ts';
 import { encodeQuery } from '../../../../programs/api/mariadb.ts';
-import type { Syntax } from '../../../../programs/api/sql.ts';
 import { blockedText, outsideStatement } from '../outside-effects.ts';
 import type { Substitute } from '../outside-effects.ts';
 import { globalScope } from './mariadb-statements.ts';

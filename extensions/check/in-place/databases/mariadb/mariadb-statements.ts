@@ -1,10 +1,6 @@
 import { classify } from '../../../experiments/sql/classify.ts';
-import { statementsOf } from '../../../experiments/sql/statement.ts';
-import type { Statement } from '../../../experiments/sql/statement.ts';
-import { tableReferences } from '../../../experiments/sql/tables.ts';
-import type { TableReference } from '../../../experiments/sql/tables.ts';
-import { replaceTokens, stringLiteral } from '../../../../programs/api/sql.ts';
-import type { Syntax, Token } from '../../../../programs/api/sql.ts';
+import { replaceTokens, statementsOf, stringLiteral, tableReferences } from '../../../../programs/api/sql.ts';
+import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import {
   definers,

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { POSTGRES } from '../../../../programs/databases/shared/sql-tokens.ts';
-import { statementsOf } from '../../../experiments/sql/statement.ts';
+import { statementsOf } from '../../../../programs/api/sql.ts';
 import { ExperimentHub } from '../../testing/experiment-hub.ts';
 import { ShopServers } from '../../testing/shop-servers.ts';
 import { connect } from '../../testing/sql-clients.ts';

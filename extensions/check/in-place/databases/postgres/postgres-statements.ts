@@ -1,9 +1,11 @@
-import { statementsOf } from '../../../experiments/sql/statement.ts';
-import type { Statement } from '../../../experiments/sql/statement.ts';
-import { isCatalog, tableReferences } from '../../../experiments/sql/tables.ts';
-import type { TableReference } from '../../../experiments/sql/tables.ts';
-import { replaceTokens, stringLiteral } from '../../../../programs/api/sql.ts';
-import type { Syntax, Token } from '../../../../programs/api/sql.ts';
+import {
+  isCatalog,
+  replaceTokens,
+  statementsOf,
+  stringLiteral,
+  tableReferences,
+} from '../../../../programs/api/sql.ts';
+import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
 import { CopyRefusal, beyondCopy } from '../database-server.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';

@@ -1,5 +1,6 @@
 import { ErrorReply, credentialsIn, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../../runner/host/command-error.ts';
+import { EMPTY_COPY } from '../../../check-report.ts';
 import { RedisProtocol } from '../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
 import type { Client, CopyOwner, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
@@ -155,10 +156,7 @@ export class RedisAdapter implements DatabaseAdapter {
           index === null || source === null
             ? 0
             : Number(await session.evaluate(COPY_KEYS, `${source}`, `${index}`));
-        if (keys > MAX_KEYS)
-          owner.note(
-            `the ${keys} keys of Redis database ${original}: its copy started empty (--disposable uses the original)`,
-          );
+        if (keys > MAX_KEYS) owner.note(`the ${keys} keys of Redis database ${original}: ${EMPTY_COPY}`);
         if (index !== null) return new RedisCopy(session, index, name);
       } catch (error) {
         if (error instanceof Refusal) throw error;

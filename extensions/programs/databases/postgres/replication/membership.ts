@@ -54,6 +54,7 @@ export class Membership implements ServerSource {
       machine.role = {
         afterRound: async (server) => {
           for (const note of await this.inherited.check(server)) program.kernel.note(note);
+          this.inherited.emptyTables.record(program);
         },
       };
     };

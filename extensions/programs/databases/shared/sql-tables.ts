@@ -1,4 +1,4 @@
-import type { Statement } from './statement.ts';
+import type { Statement } from './sql-statement.ts';
 
 /** A place where a statement names a table. Names are in lower case. */
 export interface TableReference {

@@ -1,5 +1,5 @@
-import { tokenize, valueOf } from '../../../programs/databases/shared/sql-tokens.ts';
-import type { Syntax, Token } from '../../../programs/databases/shared/sql-tokens.ts';
+import { tokenize, valueOf } from './sql-tokens.ts';
+import type { Syntax, Token } from './sql-tokens.ts';
 
 interface PhrasePart {
   readonly keys: readonly string[];
