@@ -20,6 +20,7 @@ export default defineSystem({
   faults: [],
   duration: 15 * SECOND,
   properties: [always('it holds', ({ now }) => now >= 0)],
+  defaultProperties: false,
 });`;
 
 afterEach(() => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { KILL, forgetful, hasRemedy, server, testCases } from './testing/small-campaigns.ts';
 import type { Case } from './testing/small-campaigns.ts';
 
-/* Each warning appears for its mistake, and disappears with its remedy. */
+/* Each warning and each doubt appears for its mistake, and disappears with its remedy. */
 
 const ECHO =
   "(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);";
@@ -47,30 +47,34 @@ const reading = (key: string) =>
     requests: [1, 6, 7, 8, 9].map((at) => ({ at: at * SECOND, node: 'ann', body: { url: 'http://app/' + (at < 3 ? 'key1' : '${key}') } })),
   })`;
 
+/** A server that tries to connect to this address for each request, and ignores the outcome. */
+const connecting = (address: string) =>
+  server(
+    `(await import('node:net')).connect(${address}, function () { this.destroy(); }).on('error', () => {})`,
+  );
+
+/** A client that passes its requests on to `a`, and runs this code after each message. */
+const asking = (afterSending: string) =>
+  `...machines, requests: { ann: ['add'] }, nodes: { a: counter, ann: { group: 'client', process: {
+    timers: ['retry'], start: () => [], step(open, input, _now, out) {
+      if (input.kind === 'receive') return open.forEach((id) => out.respond(id, 'done')), [];
+      if ((input.kind === 'request') === (open.length === 0)) { out.send(0, { kind: 'add' }); ${afterSending} }
+      return input.kind === 'request' ? [...open, input.id] : open;
+    } } } }`;
+
 const WARNINGS: Record<string, Case> = {
-  'a misspelt field of a state': {
-    wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
-    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
-    says: 'Did you mean state.count instead of state.cuont?',
-  },
-  'a parsed body that is taken for a text': {
-    wrong:
-      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => !String(response.body).includes('bad')))]",
+  'a public service that has no mock': {
+    wrong: '...service',
     right:
-      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => response.body?.token !== 'bad'))]",
-    says: 'A body of JSON is already parsed',
+      "...serviceOf(program('./app.mjs'), { api: httpService({ host: 'metrics.example', faults: [], routes: { 'GET /': () => ({}) } }) })",
+    files: { 'app.mjs': server("await fetch('https://metrics.example/').catch(() => {})") },
+    says: 'app never reached metrics.example',
   },
   'an error that only restart accepts': {
     wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
     right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",
     files: { 'app.mjs': server('if (count === 4) null.field') },
     says: 'replace it with restartAfter and tolerate',
-  },
-  'a server error beside a property of its own': {
-    wrong: '...service',
-    right: '...service, defaultProperties: false',
-    files: { 'app.mjs': server('if (count === 2) status = 500') },
-    says: 'the default property no-server-errors would fail',
   },
   'long outages that the duration shortens': {
     wrong: "...serviceOf(program('./app.mjs'), { db: redis() }), faults: {}, properties: [answersInTheEnd()]",
@@ -88,25 +92,6 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': server("sometimes('late', count < 0)") },
     rightFiles: { 'app.mjs': server("sometimes('late', count > 1)") },
     says: "sometimes('late') was never true",
-  },
-  'a status 404 that follows a fault for good': {
-    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
-    right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
-    files: { 'app.mjs': forgetful(404) },
-    rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
-    says: 'the status 404 of GET http://app/ first came after a fault',
-  },
-  'a status 404 that follows a fault for good, but not for a key that has never existed': {
-    wrong: reading('key1'),
-    right: reading('key2'),
-    files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
-    says: 'the status 404 of GET http://app/{key} first came after a fault',
-  },
-  'a latency that errors meet': {
-    wrong: "...service, objectives: { p99: '1s' }",
-    right: "...service, objectives: { p99: '1s', served: '1 %' }",
-    files: { 'app.mjs': server('if (count > 1) status = 503') },
-    says: 'met mostly by requests that were not served',
   },
   'a timeout in microseconds': {
     wrong: '...service, requests: { ann: [{ ...get, timeout: 5 * SECOND }] }',
@@ -178,47 +163,8 @@ const WARNINGS: Record<string, Case> = {
     right: '...machines',
     says: 'has no more faults and requests',
   },
-  'requests without a response': {
-    wrong: '...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }',
-    right:
-      "...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }, responses: 'none'",
-    says: 'the requests got no response',
-  },
-  'responses that all look like refusals': {
-    wrong: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }",
-    right: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }, isServed: () => true",
-    says: 'the requests seem to be all refused',
-  },
-  'requests that change nothing': {
-    wrong: "...machines, nodes: { a: replying('closed', 0) }",
-    right: "...machines, nodes: { a: replying('closed', 0) }, isServed: (response) => response === 'closed'",
-    says: 'and changed nothing',
-  },
-  'a server whose every body is a refusal': {
-    wrong: '...service',
-    right: '...service, isServed: ({ status }) => status === 200',
-    files: {
-      'app.mjs': server(`return response.end('{"ok":false}')`, '').replace(
-        'response.end(',
-        "response.setHeader('content-type', 'application/json').end(",
-      ),
-    },
-    says: 'the requests seem to be all refused',
-  },
-  'a member that is silent after its restart': {
-    wrong: '...machines, nodes: { a: amnesiac }',
-    right: "...machines, nodes: { a: amnesiac }, faults: { except: ['crash'] }",
-    seeds: 10,
-    says: 'after its restart, a never sent',
-  },
-  'a server that serves nothing after its restart': {
-    wrong: `...service, ${KILL}, duration: '20s'`,
-    files: { 'app.mjs': forgetful(503) },
-    rightFiles: { 'app.mjs': forgetful(200) },
-    says: 'after a restart of app, no request was ever served again',
-  },
   'an outage that never ends': {
-    wrong: `...service, ${KILL}, duration: '20s'`,
+    wrong: `...service, ${KILL}, duration: '20s', defaultProperties: false, isServed: () => true`,
     files: { 'app.mjs': forgetful(503) },
     rightFiles: { 'app.mjs': forgetful(200) },
     says: 'lasted to the end of the run',
@@ -254,17 +200,9 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': server("if (count === 3) setTimeout(() => { throw new Error('tired'); })") },
     says: 'with an uncaught error',
   },
-  'an exit that the program has chosen': {
-    wrong: "...serviceOf(program('./app.mjs', { restartAfter: '100ms' }))",
-    right: "...serviceOf(program('./app.mjs', { restartAfter: '100ms', tolerate: ['tired'] }))",
-    files: {
-      'app.mjs': server("if (count === 3) setTimeout(() => { console.error('tired'); process.exit(1); })"),
-    },
-    says: 'If the program may exit on this error, declare it',
-  },
   'a long poll that is not declared': {
     wrong:
-      "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [fine]",
+      "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [fine], defaultProperties: false",
     right:
       "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [answersInTheEnd({ mayWait: ['GET http://app/poll'] })]",
     files: { 'app.mjs': server("if (request.url === '/poll' && count % 2 === 0) return") },
@@ -276,6 +214,79 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': FILE_STORE },
     says: 'lacks the write." is only one of the causes',
   },
+};
+
+const DOUBTS: Record<string, Case> = {
+  'a misspelt field of a state': {
+    wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
+    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
+    says: "the field 'cuont' that p reads in a state, which is always absent",
+  },
+  'a parsed body that is taken for a text': {
+    wrong:
+      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => !String(response.body).includes('bad')))]",
+    right:
+      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => response.body?.token !== 'bad'))]",
+    says: 'but it converts that to [object Object]',
+  },
+  'a status 404 that follows a fault for good': {
+    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
+    right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
+    files: { 'app.mjs': forgetful(404) },
+    rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
+    says: 'the status 404 of GET http://app/ first came after a fault',
+  },
+  'a status 404 that follows a fault for good, but not for a key that has never existed': {
+    wrong: reading('key1'),
+    right: reading('key2'),
+    files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
+    says: 'the status 404 of GET http://app/{key} first came after a fault',
+  },
+  'a latency that errors meet': {
+    wrong: "...service, objectives: { p99: '1s' }, defaultProperties: false",
+    right: "...service, objectives: { p99: '1s', served: '1 %' }, defaultProperties: false",
+    files: { 'app.mjs': server('if (count > 1) status = 503') },
+    says: 'met mostly by requests that were not served',
+  },
+  'requests without a response': {
+    wrong: '...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }',
+    right:
+      "...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }, responses: 'none'",
+    says: 'the requests, which got no response',
+  },
+  'responses that all look like refusals': {
+    wrong: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }",
+    right: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }, isServed: () => true",
+    says: 'the requests, which seem to be all refused',
+  },
+  'requests that change nothing': {
+    wrong: "...machines, nodes: { a: replying('closed', 0) }",
+    right: "...machines, nodes: { a: replying('closed', 0) }, isServed: (response) => response === 'closed'",
+    says: 'and changed nothing',
+  },
+  'a server whose every body is a refusal': {
+    wrong: '...service',
+    right: '...service, isServed: ({ status }) => status === 200',
+    files: {
+      'app.mjs': server(`return response.end('{"ok":false}')`, '').replace(
+        'response.end(',
+        "response.setHeader('content-type', 'application/json').end(",
+      ),
+    },
+    says: 'the requests, which seem to be all refused',
+  },
+  'a member that is silent after its restart': {
+    wrong: '...machines, nodes: { a: amnesiac }',
+    right: "...machines, nodes: { a: amnesiac }, faults: { except: ['crash'] }",
+    seeds: 10,
+    says: 'the restarted node a, which never sent',
+  },
+  'a server that serves nothing after its restart': {
+    wrong: `...service, ${KILL}, duration: '20s', defaultProperties: false`,
+    files: { 'app.mjs': forgetful(503) },
+    rightFiles: { 'app.mjs': forgetful(200) },
+    says: 'the restart of app, after which no request was ever served again',
+  },
   'a program that never listens': {
     wrong: "...serviceOf(program('./app.mjs'), { idle: program('./idle.mjs') })",
     files: {
@@ -283,7 +294,7 @@ const WARNINGS: Record<string, Case> = {
       'idle.mjs': 'setInterval(() => {}, 1e6);',
     },
     rightFiles: { 'idle.mjs': server('') },
-    says: 'idle refused every connection',
+    says: 'the connection from app to idle:80, because it was always refused',
   },
   'connections that are left open': {
     wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m'",
@@ -311,31 +322,77 @@ const WARNINGS: Record<string, Case> = {
     rightFiles: {
       'app.mjs': sending('set synchronous_commit = off', 'begin', 'insert into sales values (1)', 'commit'),
     },
-    says: 'the invariants of db saw only its initial data',
+    says: 'the invariants of db, which saw only its initial data',
   },
   'invariants whose database is only read, but not if a function writes': {
     wrong: SHOP,
     files: { 'app.mjs': sending('select * from sales'), 'schema.sql': SALES },
     rightFiles: { 'app.mjs': sending('select sell()') },
-    says: 'the invariants of db saw only its initial data',
+    says: 'the invariants of db, which saw only its initial data',
   },
-  'a store that never syncs': {
-    wrong: `...store, properties: [lockstep.confirmedIsKept({ write: 'set', read: 'get' })]`,
-    right: `...store, properties: [lockstep.confirmedIsKept({ write: 'set', read: 'get', mayLose: '1m' })]`,
-    files: { 'app.mjs': FILE_STORE },
+  'a client that never repeats its message': {
+    wrong: asking(''),
+    right: asking("out.setTimer('retry', '500ms', '600ms');"),
     seeds: 6,
-    says: 'tolerated the loss of a write',
+    says: 'the requests of ann, of which',
   },
-  'a server error that only a ready-made workload meets': {
-    wrong: "nodes: service.nodes, faults: [], duration: '5s', properties: [answersInTheEnd({ ask: get })]",
-    files: { 'app.mjs': server('if (count === 2) status = 500') },
-    rightFiles: { 'app.mjs': server('') },
-    says: 'the default property no-server-errors would fail',
+  'a client that may leave a request open': {
+    wrong: asking(''),
+    right: `${asking('')}, responses: 'optional'`,
+    seeds: 6,
+    says: 'never got a response',
+  },
+  'a host that is no node': {
+    wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') })",
+    files: { 'app.mjs': connecting("7, 'pgmain'"), 'db.mjs': ECHO },
+    rightFiles: { 'app.mjs': connecting("7, 'db'") },
+    says: 'the connection from app to pgmain, because no node has that name',
+  },
+  'a database that is expected on the same machine': {
+    wrong: '...service',
+    files: { 'app.mjs': connecting("5432, 'localhost'") },
+    rightFiles: { 'app.mjs': `${ECHO.replace('(7)', '(5432)')} ${connecting("5432, 'localhost'")}` },
+    says: 'the connection from app to localhost:5432, because it was always refused',
+  },
+  'a fault that meets nothing': {
+    wrong: "...service, faults: ['dns']",
+    files: { 'app.mjs': server('') },
+    rightFiles: {
+      'app.mjs': server("await (await import('node:dns/promises')).lookup('ann').catch(() => {})"),
+    },
+    seeds: 12,
+    says: "the effect of the fault 'dns', because it never met",
+  },
+  'a call with a programming error': {
+    wrong: "...service, nodes: { app: program('./app.mjs') }, requests: { app: [{ call: 'next' }] }",
+    files: { 'app.mjs': 'let n = 0; export const next = () => (++n === 2 ? null.total : n);' },
+    rightFiles: { 'app.mjs': 'let n = 0; export const next = () => ++n;' },
+    says: 'because without any fault, next() fails',
+  },
+  'an invariant over a table without rows': {
+    wrong: SHOP,
+    files: {
+      'app.mjs': sending('insert into others values (1)'),
+      'schema.sql': `${SALES} create table others (n int);`,
+    },
+    rightFiles: { 'app.mjs': sending('insert into sales values (1)', 'delete from sales') },
+    says: 'positive, because sales never had a row',
+  },
+  'an invariant over a table without rows, unless the whole table must stay empty': {
+    wrong: SHOP,
+    right: SHOP.replace(' where n < 0', ''),
+    files: {
+      'app.mjs': sending('insert into others values (1)'),
+      'schema.sql': `${SALES} create table others (n int);`,
+    },
+    says: 'never had a row',
   },
 };
 
+describe('a campaign is incomplete', () => testCases(DOUBTS, 'incomplete', 'undecided'));
+
 describe('a campaign passes with a warning', () => testCases(WARNINGS, 'passed', 'warnings'));
 
-it('each of these warnings has a remedy that is tried', () => {
-  expect(Object.keys(WARNINGS).filter((name) => !hasRemedy(WARNINGS[name]))).toEqual([]);
+it('each of these cases has a remedy that is tried', () => {
+  expect(Object.entries({ ...WARNINGS, ...DOUBTS }).filter(([, each]) => !hasRemedy(each))).toEqual([]);
 });

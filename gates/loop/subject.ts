@@ -14,7 +14,7 @@ export interface ObservedRun extends RunEvidence {
 
 /** The verdict and the report of a replayed trace. */
 export interface GateReplay {
-  readonly verdict: Pick<Verdict, 'outcome' | 'isSample'>;
+  readonly verdict: Pick<Verdict, 'outcome'>;
   readonly hash: string;
   readonly text: string;
 }

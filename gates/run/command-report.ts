@@ -97,7 +97,7 @@ export function replayByCommand<D, T extends ProcessTypes>(
   ]);
   return {
     // The exit code has already taken `requireComplete` into account.
-    verdict: { outcome: code === 0 ? 'passed' : 'violated', isSample: true },
+    verdict: { outcome: code === 0 ? 'passed' : 'violated' },
     hash: hashOfReplay(file) ?? trace.footer.hash,
     text: lines.join('\n'),
   };

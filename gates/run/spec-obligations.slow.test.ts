@@ -33,7 +33,7 @@ it('a gate fails if none of its properties was exercised, and names the lost req
 });
 
 it.each([
-  ['one idle run', { ...IDLE, runs: 1 }, 'VACUOUS'],
+  ['one idle run', { ...IDLE, runs: 1 }, 'INCOMPLETE'],
   ['no runs', { ...BUSY, runs: 0 }, 'its option runs is 0'],
 ])('a gate with %s warns, and fails only if completeness is required', (_name, options, text) => {
   gate(options);

@@ -12,6 +12,7 @@ export const counterSystem: DefinedSystem = defineSystem({
   settings: { limit: { kind: 'count', default: 1000, summary: 'The max count.' } },
   nodes: { counter },
   requests: { counter: ['add'] },
+  responses: 'none',
   properties: ({ limit }) => [
     always<number>('within the limit', (world) => {
       const count = world.state('counter') ?? 0;

@@ -61,8 +61,8 @@ function featureLines({ totals }: CampaignSummary): string[] {
 /** Explains why a campaign without violations is vacuous. */
 function vacuousTables(summary: CampaignSummary): string[] {
   const { vacuous, preconditions } = summary;
-  const { outcome, unproven } = campaignVerdict(summary);
-  if (outcome !== 'vacuous') return [];
+  const { lacksEvidence, unproven } = campaignVerdict(summary);
+  if (!lacksEvidence) return [];
   const idle = unproven.filter(({ undecided }) => undecided === 0);
   return [
     ...untestedLines(vacuous),

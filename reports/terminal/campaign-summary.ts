@@ -120,7 +120,7 @@ export function gateSummary(
         ['undecided', undecidedLines(verdict)],
         ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['coverage', missedGoalLines(summary)],
-        ['vacuous', vacuousLines(summary.vacuous)],
+        [verdict.outcome === 'incomplete' ? 'untested' : 'vacuous', vacuousLines(summary.vacuous)],
         ['warnings', warnings],
       ],
       paint.dim,
@@ -168,7 +168,10 @@ function summaryWith(
       [
         ['coverage', [...optional('states', statesLines(summary)), ...missedGoalLines(summary)]],
         ['exempt', optional('exempt', exemptionLines(summary.properties))],
-        ['vacuous', vacuousLines(summary.vacuous)],
+        [
+          campaignVerdict(summary).outcome === 'incomplete' ? 'untested' : 'vacuous',
+          vacuousLines(summary.vacuous),
+        ],
         ['failed', failedLines(summary, clearest)],
         ['time', optional('time', timeLines(injected))],
         [

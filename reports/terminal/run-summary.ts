@@ -82,7 +82,10 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   ];
   const before = summaryFacts(
     [
-      ['vacuous', vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict, report.properties))],
+      [
+        verdict.outcome === 'vacuous' ? 'vacuous' : 'untested',
+        vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict, report.properties)),
+      ],
       ['time', has('time') ? timeLines(injected) : []],
       ['injected', injectedLines(injected)],
       ['happened', has('activity') ? listLines(happened) : []],

@@ -85,7 +85,7 @@ const attempts = [
 
 it.each<[object, RegExp, string[] | null]>([
   [{ clientNodes: 2 }, /\d nodes, \d clients/g, ['3 nodes, 6 clients']],
-  [{ attempts }, /^vacuous(?= {2}chaos)/gim, ['VACUOUS', 'vacuous']],
+  [{ attempts }, /^incomplete(?= {2}chaos)/gim, ['INCOMPLETE', 'incomplete']],
   [
     { requiredOfCampaign: ['lease-sound', 'log-matching'] },
     /also exercise.*/g,

@@ -7,7 +7,7 @@ import type { RemarkKind } from '../campaign/attention-tally.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
 import { neverSucceeded } from '../campaign/never-succeeded.ts';
-import { NOTHING_TESTED, neverRuns } from '../campaign/nothing-tested.ts';
+import { NOTHING_TESTED, mayBeChance, neverRuns, nothingTested } from '../campaign/nothing-tested.ts';
 
 /** What the verdict of a campaign depends on. */
 export interface JudgedCampaign extends Pick<CampaignSummary, 'properties' | 'vacuous' | 'end' | 'isShard'> {
@@ -35,8 +35,14 @@ export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
     ],
     untested: seeds.done === 0 ? ['no run was made'] : vacuous,
     isCutShort: end !== 'ended',
-    isSample: (isShard || isSingleRun) && seeds.done > 0,
+    isSample: (isShard || isSingleRun) && seeds.done > 0 && !isHopeless(campaign),
   };
+}
+
+/** Whether so much was tried in vain that other seeds would do no better. */
+function isHopeless({ vacuous, evidence }: JudgedCampaign): boolean {
+  if (vacuous.length === 0 || evidence === undefined) return false;
+  return nothingTested(evidence).length > 0 && !mayBeChance(evidence);
 }
 
 /** The verdict of a campaign. */

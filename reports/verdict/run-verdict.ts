@@ -41,8 +41,8 @@ export function runVerdict(run: JudgedRun): Verdict {
   return campaignVerdict(withFixCheck(campaign, recheck));
 }
 
-/** Returns the sentences that explain why a run has tested nothing. They are empty unless it is vacuous. */
+/** Returns the sentences that explain why a run has tested nothing. */
 export function untestedReasons(run: JudgedRun): readonly string[] {
-  if (runVerdict(run).outcome !== 'vacuous') return [];
+  if (!runVerdict(run).lacksEvidence) return [];
   return [...nothingTested(evidenceOf(run)), ...onlyAccepted(acceptedOf(run.result), run.result.properties)];
 }

@@ -42,13 +42,13 @@ function formatExample({ undecided, example }: Claim): string {
   return `${runs} (${undecided === 1 ? '' : 'first: '}seed ${seedText(seed)}), ${reason}`;
 }
 
-/** Names the required properties that no run has exercised, with what they need, if they make the verdict vacuous. */
+/** Names the required properties that no run has exercised, with what they need, unless a violation has kept the runs from it. */
 export function formatUnexercised(
-  { outcome, unproven }: Verdict,
+  { lacksEvidence, unproven }: Verdict,
   properties: readonly PropertyInfo[],
 ): readonly string[] {
   const ids = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
-  if (outcome !== 'vacuous' || ids.length === 0) return [];
+  if (!lacksEvidence || ids.length === 0) return [];
   const more = ids.length > MAX_DESCRIBED ? ` and ${count(ids.length - MAX_DESCRIBED)} more` : '';
   const named = ids.slice(0, MAX_DESCRIBED);
   return [

@@ -150,7 +150,7 @@ describe('taking evidence away', () => {
     ['a campaign', (given) => campaignVerdict(summaryOf(given)).outcome],
     ['a comparison', comparedVerdict],
     ['a run', ({ runs }) => runVerdict(reportOf(runs[0])).outcome],
-  ])('never makes %s pass', (_name, outcomeOf) => {
+  ])('never makes %s pass', (name, outcomeOf) => {
     const seen = new Set<string>();
     const property = fc.property(campaign, fc.array(fc.nat(59), { minLength: 5 }), (given, choices) => {
       const before = outcomeOf(given);
@@ -158,7 +158,8 @@ describe('taking evidence away', () => {
       expect(before === 'passed' || outcomeOf(weakened(given, choices)) !== 'passed').toBe(true);
     });
     fc.assert(property, { seed: 1, numRuns: 400 });
-    expect([...seen]).toEqual(expect.arrayContaining(['passed', 'incomplete', 'vacuous', 'violated']));
+    expect([...seen]).toEqual(expect.arrayContaining(['passed', 'incomplete', 'violated']));
+    expect(seen.has('vacuous')).toBe(name !== 'a run');
   });
 });
 

@@ -42,7 +42,8 @@ export interface Verdict {
   readonly outcome: Outcome;
   /** Whether something was tested, all work was done, and every check was decided. */
   readonly isComplete: boolean;
-  readonly isSample: boolean;
+  /** Whether nothing was tested, or a required claim was not. That makes a sample incomplete, and anything else vacuous. */
+  readonly lacksEvidence: boolean;
   /** The claims with an undecided check. */
   readonly undecided: readonly Claim[];
   /** The required claims that have never held or failed. */
@@ -54,27 +55,23 @@ export function verdictOf({ claims, untested, isCutShort, isSample }: VerdictEvi
   const undecided = claims.filter((claim) => claim.undecided > 0);
   const unproven = claims.filter(({ isRequired, held, violated }) => isRequired && held + violated === 0);
   const isViolated = claims.some(({ violated }) => violated > 0);
-  // A violation ends its run before much else is exercised.
-  const isVacuous = !isViolated && untested.length + unproven.length > 0;
+  // A violation or an interruption ends the work before much else is exercised.
+  const lacksEvidence = !isViolated && !isCutShort && untested.length + unproven.length > 0;
   const outcomes: readonly (readonly [Outcome, boolean])[] = [
     ['violated', isViolated],
     ['interrupted', isCutShort],
-    ['vacuous', isVacuous],
-    ['incomplete', undecided.length > 0],
+    ['vacuous', lacksEvidence && !isSample],
+    ['incomplete', lacksEvidence || undecided.length > 0],
   ];
   const [outcome = 'passed'] = outcomes.find(([, applies]) => applies) ?? [];
-  const isComplete = !isCutShort && !isVacuous && undecided.length === 0;
-  return { outcome, isComplete, isSample, undecided, unproven };
+  const isComplete = !isCutShort && !lacksEvidence && undecided.length === 0;
+  return { outcome, isComplete, lacksEvidence, undecided, unproven };
 }
 
 /**
  * The outcome that scripts get, as the JSON field `verdict` and as the exit code. Unless completeness is required, an
- * incomplete result and a vacuous sample count as passed there.
+ * incomplete result counts as passed there.
  */
-export function resultOf(
-  { outcome, isSample }: Pick<Verdict, 'outcome' | 'isSample'>,
-  requiresComplete = false,
-): Outcome {
-  const isTolerated = outcome === 'incomplete' || (outcome === 'vacuous' && isSample);
-  return isTolerated && !requiresComplete ? 'passed' : outcome;
+export function resultOf({ outcome }: Pick<Verdict, 'outcome'>, requiresComplete = false): Outcome {
+  return outcome === 'incomplete' && !requiresComplete ? 'passed' : outcome;
 }

@@ -108,11 +108,11 @@ describe('the replay of a shrunk failure', () => {
     });
   });
 
-  it('is vacuous if its property was renamed', async () => {
+  it('is incomplete if its property was renamed', async () => {
     const renamed = FIXED.replace('no race', 'no more races');
     expect(await replayed(renamed, TRACE, '--require-complete')).toMatchObject({
       code: 4,
-      verdict: 'vacuous',
+      verdict: 'incomplete',
     });
   });
 

@@ -12,12 +12,27 @@ const write = (name: string, text: string) => writeFileSync(join(sandbox.directo
 const BRIEF =
   'name: brief\nsummary: brief\nsystem: controllers\ncluster: { nodes: 3 }\nduration: 15s\nrecovery: 5s\n';
 
-it('a single run that does not exercise a required property is vacuous, and says which', async () => {
+it('a single run that does not exercise a required property is incomplete, and says which', async () => {
   write('brief.yaml', `${BRIEF}exercise: [warns-when-leaderless]`);
   expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
-  expect(sandbox.stdout).toMatch(/^VACUOUS[^]*never exercised: warns-when-leaderless/);
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE[^]*never exercised: warns-when-leaderless/);
   expect(sandbox.stdout).toContain('warns-when-leaderless: A controller without a leader');
 });
+
+it.each([
+  ['20s', true],
+  ['2s', false],
+])(
+  'a required property that a base_timeout of %s rules out is reported first: %s',
+  async (timeout, isNoted) => {
+    write(
+      'brief.yaml',
+      `${BRIEF.replace('nodes: 3', `nodes: 3, config: { controller: { heartbeat: { base_timeout: ${timeout} } } }`)}exercise: [converges-in-3s]`,
+    );
+    expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
+    expect(sandbox.stdout.includes('converges-in-3s is required, but does not apply with')).toBe(isNoted);
+  },
+);
 
 it('a stated fault of the cluster that has no target is undecided, without a second warning', async () => {
   write('brief.yaml', `${BRIEF}faults: [{ at: 1ms, crash: '@leader' }, { at: 9s, isolate: ctrl1, for: 1s }]`);

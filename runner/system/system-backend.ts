@@ -22,6 +22,7 @@ import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
 import { scenarioObligations } from './scenario-obligations.ts';
 import type { ScenarioSource } from './scenario-obligations.ts';
 import type { ConfiguredScenario } from '../files/configuration-loader.ts';
+import { inapplicableNotes } from './inapplicable.ts';
 import { fixRuns } from '../fix/fix-runs.ts';
 import { checkedOf, propertyChoice, selectedOf } from './checked-properties.ts';
 import { systemShrinking } from './system-shrinking.ts';
@@ -169,6 +170,15 @@ export function openSystem(
   // Faults that a user has written, drawn or stored are run as they are.
   const isUpToSeed = stated === null || (generated.includes('all') && !('faults' in scenario));
   const omitsRestarts = isUpToSeed && drawn === undefined && mayOmitRestarts(loaded.system);
+  // Only the properties of a system with its own form depend on settings.
+  const isOwnList = source === 'user' && loaded.system.form !== undefined && 'exercise' in scenario;
+  const allNotes = [
+    ...(notes ?? []),
+    ...(loaded.upgrade === undefined ? [] : [loaded.upgrade.note]),
+    ...inapplicableNotes(isOwnList ? obligations.required : [], (seed) =>
+      loaded.system.build(statedInput(seed, true), true),
+    ),
+  ];
   const opened = (inputOf: typeof statedInput, differences: Partial<RunRecipe> = {}): OpenScenario => ({
     name,
     ...substituteOf(named),
@@ -179,8 +189,7 @@ export function openSystem(
       ...loaded.currentInputs?.(names),
       ...loaded.programSupport?.currentInputsOf(loaded.system, names),
     }),
-    ...(notes && { notes }),
-    ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
+    ...(allNotes.length > 0 && { notes: allNotes }),
     ...(adjusted.length > 0 && { adjusted }),
     ...(keys && { advice: () => adviceOnKeys(original ?? form.plainest, scenario, keys, form) }),
     properties,

@@ -68,6 +68,13 @@ describe('--upgrade-from', () => {
     expect(await upgrade('v1'), project.stdout + project.stderr).toBe(EXIT.passed);
   });
 
+  it('is incomplete if the release lacks one of the programs', async () => {
+    project.release('v1');
+    project.write({ 'added.mjs': '', 'system.mjs': counting('./server.mjs', "eve: program('./added.mjs')") });
+    expect(await upgrade('v1', '--require-complete')).toBe(EXIT.incomplete);
+    expect(project.stdout).toContain('the upgrade of eve, because the earlier release lacks its program');
+  });
+
   it('upgrades only the nodes that the steps of a deployment name', async () => {
     const system = counting('./server.mjs', "other: program('./server.mjs')");
     project.write({ 'system.mjs': system.replace('faults:', "deployment: ['server'], faults:") });

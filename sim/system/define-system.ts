@@ -49,6 +49,7 @@ import { strictly } from './definition/strict-run.ts';
 import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
+import { profileFor } from './generate/unprofiled-nodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { faultsAmong, restrictToNodes } from './generate/present-nodes.ts';
@@ -128,19 +129,20 @@ export function defineSystem(
       objectives === undefined);
   // Generates a seed's input in stages, each of which takes the result of the one before. A null
   // `calibration` skips `asService` and the stages of the startup. `isForFile` leaves out the defaults that
-  // would change the plans of stored scenario files. `length` is that of the chaos phase, in microseconds.
+  // would change the plans of stored scenario files. `statedLength` replaces the system's `duration`.
   const draw = (
     { calibration, isForFile }: { readonly calibration: Calibration | null; readonly isForFile: boolean },
     seed: number | string,
-    length = duration,
+    statedLength?: Micros,
     stated: StatedSettings = {},
   ): SystemInput => {
+    const length = statedLength ?? duration;
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
     const system = configured(values);
     const { names: nodes, members, clients, requests } = system;
     const properties = system.properties.filter(
-      (each) => !isForFile || system.workloadDefaults?.includes(each) !== true,
+      (each) => !isForFile || !system.unplannedDefaults.includes(each),
     );
     const shortest = definition.recovery === 'auto' ? DEFAULT_RECOVERY : definition.recovery;
     const recovery = Math.max(shortest, recoveryNeededBy(properties));
@@ -149,7 +151,8 @@ export function defineSystem(
         ? { maxRecovery: recovery }
         : { maxRecovery: MAX_RECOVERY, maxClockJump: MAX_CLOCK_JUMP };
     const span = { chaos: length, recovery, ...(programs.length > 0 && wait) };
-    const known = calibration?.habits ?? behavior;
+    const profiled = calibration?.habits ?? behavior;
+    const known = isForFile ? profiled : profileFor(profiled, system);
     const choices = {
       nodes,
       members,
@@ -229,7 +232,7 @@ export function defineSystem(
       kinds: faults,
       isListed: isList(definition.faults),
       hasPattern: lag !== null,
-      mayEndEarly: length === duration,
+      mayEndEarly: statedLength === undefined,
       statesLoss: network.loss !== undefined,
     });
   };

@@ -18,7 +18,6 @@ export default defineSystem({
     bob: httpClient(),
   },
   requests: { ann: order, bob: order },
-  defaultProperties: true,
 });
 `;
 

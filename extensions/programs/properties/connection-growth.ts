@@ -30,8 +30,7 @@ export function growingConnections(view: WorldView<ProcessTypes>): readonly Obli
       .map((alike) => ({
         id: `the open connections from ${view.name(self)}${originOf(alike[0])} to ${view.name(alike[0].peer)}:${alike[0].port}`,
         isMet: false,
-        reason: `grow from one quiet period to the next, like a leak: ${alike.length} were left idle`,
-        isWarning: true,
+        reason: `which grow from one quiet period to the next, like a leak: ${alike.length} were left idle`,
       }));
   });
 }

@@ -38,11 +38,14 @@ describe('a system without properties', () => {
     expect(run.violation).toBeNull();
   });
 
-  it('gets the default properties, unlike a system that declares its own', () => {
+  it('gets the default properties, as does any system that has not declined them', () => {
     const ids = (properties: object): string[] =>
       defineSystem({ ...serving(failing), ...properties }).properties.map(({ id }) => id);
     expect(ids({})).toEqual(expect.arrayContaining(['no-server-errors', 'answers-in-the-end']));
-    expect(ids({ properties: [always('true', () => true)] })).not.toContain('no-server-errors');
+    expect(ids({ properties: [always('true', () => true)] })).toContain('no-server-errors');
+    expect(ids({ properties: [always('true', () => true)], defaultProperties: false })).not.toContain(
+      'no-server-errors',
+    );
   });
 });
 

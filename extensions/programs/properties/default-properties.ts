@@ -4,7 +4,7 @@ import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
 import { noLeaks } from './ready-made/no-leaks.ts';
 import { noServerErrors } from './ready-made/no-server-errors.ts';
 
-/** Returns the applicable default properties for a system of programs that declares none. */
+/** Returns the applicable default properties for a system of programs. */
 export function defaultProperties(system: {
   readonly requests: readonly unknown[];
   readonly hasDatabase: boolean;

@@ -1,3 +1,4 @@
+import { expect, it } from 'vitest';
 import { SEARCH_LIMIT, SECOND, always, defineSystem } from '../../../sim/index.ts';
 import type { Fault, SequentialModel } from '../../../sim/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
@@ -6,7 +7,7 @@ import { observedRun, programWith } from '../testing/observed-run.ts';
 import { linearizable } from './linearizable.ts';
 import { ANN } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
-import { DECLARED_EXIT, FAILED_START, FAULTY_START } from './tolerated-exits.ts';
+import { DECLARED_EXIT, FAILED_START } from './exit-judge.ts';
 
 const properties = [always('anything goes', () => true)];
 const timed = (...faults: readonly Fault[]) => faults.map((fault) => ({ at: 5 * SECOND, fault }));
@@ -62,9 +63,8 @@ testExcuse(FAILED_START, {
   withBug: () => restartedBeforeItsDatabase('null.length'),
 });
 
-testExcuse(FAULTY_START, {
-  alone: () => restartedBeforeItsDatabase('', 'error.cause.code'),
-  withBug: () => restartedBeforeItsDatabase('null.length', 'error.cause.code'),
+it('a programming error fails a run even in a start after a fault', async () => {
+  expect((await restartedBeforeItsDatabase('', 'error.cause.code')).violation?.property).toBe('no-crash');
 });
 
 /** Lists of numbers, each under its own key. The order of appends matters, so overlapping ones are expensive to search. */

@@ -5,7 +5,7 @@ import { QUERY_FAILS, databaseInvariants } from '../databases/shared/invariants.
 import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
 import { ABANDONED_EARLY, CUT_OFF } from './ready-made/answers-monitor.ts';
 import { UNREADABLE, converges } from './ready-made/converges.ts';
-import { NEVER_SYNCS, WITHIN_MAY_LOSE, confirmedIsKept } from './ready-made/confirmed-is-kept.ts';
+import { WITHIN_MAY_LOSE, confirmedIsKept } from './ready-made/confirmed-is-kept.ts';
 import { SEVERAL_VALUES, linearizableStore } from './ready-made/linearizable-store.ts';
 import {
   AFTER_A_FAULT,
@@ -37,11 +37,6 @@ function afterPowerLoss(options: object, lost: readonly string[]): MockWorld {
 testExcuse(WITHIN_MAY_LOSE, {
   alone: () => afterPowerLoss({ mayLose: '1s' }, ['young']),
   withBug: () => afterPowerLoss({ mayLose: '1s' }, ['young', 'old']),
-});
-
-testExcuse(NEVER_SYNCS, {
-  alone: () => afterPowerLoss({}, ['young']),
-  withBug: () => afterPowerLoss({}, ['young', 'old']),
 });
 
 const withAmbiguousRead = (): MockWorld =>

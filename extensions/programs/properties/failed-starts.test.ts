@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
-import { DISK_LOST, programsRestart } from './programs-restart.ts';
+import { DISK_LOST, NEVER_STARTED, programsRestart } from './programs-restart.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 
 type Program = ReturnType<MockWorld['start']>;
@@ -27,7 +27,8 @@ function fail(
 
 const listen = ({ kernel }: Program) => (kernel.ports.activity.hasListened = true);
 const connect = ({ kernel }: Program) => (kernel.ports.activity.hasConnected = true);
-const once = ({ invocation }: Program) => (invocation.restart = false);
+const once = ({ invocation }: Program) =>
+  Object.assign(invocation, { restart: false, tolerate: ['exit code'] });
 
 it.each<[string, (world: MockWorld) => unknown, boolean]>([
   ['fails three times', (world) => fail(world, 3), true],
@@ -64,7 +65,10 @@ it.each<[string, (world: MockWorld) => unknown, boolean]>([
 });
 
 it('extends the run to a minute after the first failure that follows a fault', () => {
-  const world = fail(new MockWorld(programsRestart).emit('onFault', { kind: 'crash' }).at(80), 5).end();
+  const world = fail(
+    new MockWorld(programsRestart).emit('onFault', { kind: 'crash', node: 'db' }).at(80),
+    5,
+  ).end();
   expect(world).toMatchObject({
     exercised: 4,
     neverStarted: new Set(),
@@ -81,7 +85,11 @@ it.each<[string, (world: MockWorld) => unknown, number[]]>([
     (world) => fail(world, 3).note(DB, { kind: 'mishap', mishap: 'error' }),
     [0, 0, 1],
   ],
-  ['twice before a fault', (world) => fail(world, 2).emit('onFault', {}), [0, 0, 0]],
+  [
+    'twice before a fault',
+    (world) => fail(world, 2).emit('onFault', { kind: 'crash', node: 'db' }),
+    [0, 0, 0],
+  ],
   ['while requests are served', (world) => fail(world.exchange(BOB, {}), 5), [0, 0, 0]],
   [
     'slowly while requests fail',
@@ -107,6 +115,15 @@ const afterWipeOf = (node: string): MockWorld =>
     fail(new MockWorld(programsRestart), 1, undefined, 1).emit('onFault', { kind: 'diskWipe', node }),
     3,
   ).end();
+
+testExcuse(NEVER_STARTED, {
+  alone: () => fail(new MockWorld(programsRestart).exchange(BOB, {}), 3).end(),
+  withBug() {
+    const world = fail(new MockWorld(programsRestart).exchange(BOB, {}), 3);
+    world.start(BOB).invocation = {};
+    return world.at(20).exit(BOB, 1).end();
+  },
+});
 
 testExcuse(DISK_LOST, { alone: () => afterWipeOf('ann'), withBug: () => afterWipeOf('bob') });
 

@@ -4,15 +4,19 @@ import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
-import { isTolerated } from '../runtime/tolerated-errors.ts';
+import {
+  formatError,
+  isProgrammingError,
+  isTolerated,
+  parseLoggedError,
+} from '../runtime/tolerated-errors.ts';
+import type { ErrorSummary } from '../runtime/tolerated-errors.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { isServiceFault } from '../services/service-faults.ts';
-import { isProgrammingError } from './tolerated-exits.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-type LastError = NonNullable<ProgramRecord['lastError']>;
 
 /** The exits of one program with one kind of error. `error` is the last of them. */
 interface Exits {
@@ -24,7 +28,7 @@ interface Exits {
   readonly canBeNamed: boolean;
   /** Whether only the option `restart` has kept one of them from failing the run, and no fault explains it. */
   readonly isUnexplained: boolean;
-  readonly error: LastError;
+  readonly error: ErrorSummary;
 }
 
 /** How a program has exited. */
@@ -152,7 +156,7 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
         kind: PROGRAM_ENDED,
         key,
         subjects: [node],
-        text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
+        text: `${node} ${formatExits(exits)}: ${formatError(error)}`,
         ...(exits.canBeNamed && { remedy: NAME_THE_ERROR }),
         ...(exits.isUnexplained && { remedy: UNEXPLAINED_EXIT }),
         ...(isUncaught && { times }),
@@ -167,14 +171,7 @@ function formatExits({ times, isUncaught }: Exits): string {
 }
 
 /** Errors are the same if they differ only in their numbers, ids and quoted values. */
-function keyOf({ message, place }: LastError): string {
+function keyOf({ message, place }: ErrorSummary): string {
   const pattern = message.slice(0, MAX_KEY_LENGTH).replace(/"[^"]*"|(?<!\w)'[^']*'|[\w-]*\d[\w-]*/g, '…');
   return place === null ? pattern : `${pattern} (${place})`;
-}
-
-/** Extracts the first line and the first source location from a logged error. */
-function parseLoggedError(text: string): LastError {
-  const [message = ''] = text.split('\n', 1);
-  const [, place = null] = /\n\s+at (?:.*\()?([^()\s]+:\d+:\d+)\)?/.exec(text) ?? [];
-  return { message, place };
 }

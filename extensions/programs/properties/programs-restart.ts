@@ -20,14 +20,20 @@ import { isServiceFault } from '../services/service-faults.ts';
 import { Contacts } from './contacts.ts';
 import { isServed } from './responses.ts';
 import { RecoveryWait } from './recovery/recovery-wait.ts';
-import { NO_CRASH } from '../../../sim/checks/property/built-in.ts';
-import { excuseOfExit } from './tolerated-exits.ts';
+import { ExitJudge } from './exit-judge.ts';
 
 /** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
 export const PROGRAMS_RESTART = 'programs-restart';
 
 /** A program may rightly refuse to start if its own disk, or that of a node that it needs, was wiped or corrupted. */
 export const DISK_LOST = defineExcuse({ effect: 'exempt', cause: 'after the loss of a disk' });
+
+/** The others have served the requests without it, so the run was not given up. */
+export const NEVER_STARTED = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a program that never started',
+  remedy: 'To decide it, give the program what its start needs, or remove its node.',
+});
 
 /**
  * The minimum uptime of a successful start. A program that exits sooner without having received a request has
@@ -107,10 +113,19 @@ export const programsRestart: PropertyFamily<ProcessTypes> = {
       kind: 'eventually',
     },
   ],
-  monitor: (view, report) => new RestartMonitor(view, report),
+  // The monitor also judges exits for `no-crash`, which every run checks.
+  isAlwaysOn: true,
+  monitor(view, report, selected) {
+    const exits = new ExitJudge(view, report);
+    if (selected.has(PROGRAMS_RESTART)) return new RestartMonitor(view, report, exits);
+    const passive = { ...report, neverStarts: () => {}, wakeAt: () => {} };
+    return Object.assign(new RestartMonitor(view, passive, exits), { overtime: (end: Micros) => end });
+  },
 };
 
 class RestartMonitor implements Monitor<ProcessTypes> {
+  readonly parts: readonly Monitor<ProcessTypes>[];
+  private readonly exits: ExitJudge;
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly nodes = new Map<NodeIndex, StartHistory>();
@@ -124,7 +139,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   /** Whether `overtime` has scheduled `wait`, which it does at most once. */
   private hasWaited = false;
 
-  constructor(view: WorldView<ProcessTypes>, report: Reporter) {
+  constructor(view: WorldView<ProcessTypes>, report: Reporter, exits: ExitJudge) {
+    this.parts = [exits];
+    this.exits = exits;
     this.view = view;
     this.report = report;
     this.wait = new RecoveryWait(view, report, {
@@ -154,7 +171,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, observed: unknown): void {
     const note = observed as EndNote | StartNote | null;
     if (note?.kind === 'start') this.recordStart(node);
-    else if (note?.kind === 'end') this.recordEnd(node, note.signal === null ? note : null);
+    else if (note?.kind === 'end') this.recordEnd(node, isOwnExit(note) ? note : null);
     else this.hasFault ||= isServiceFault(observed);
   }
 
@@ -203,6 +220,13 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       if (this.needsOperator(node, failing)) this.report.excuse?.(PROGRAMS_RESTART, DISK_LOST);
     const violation = this.violationAt(this.view.now);
     if (violation !== null) this.report.violate(PROGRAMS_RESTART, violation);
+    for (const [node, { followsFault, count, last }, { hasRun }] of this.failingNodes())
+      if (this.hasServed && !hasRun && !followsFault && count >= SUSPECT_AFTER_FAILURES)
+        this.report.excuse?.(
+          PROGRAMS_RESTART,
+          NEVER_STARTED,
+          `${count} starts of ${this.view.name(node)} have failed, the last with exit code ${last.exitCode}`,
+        );
   }
 
   private violationAt(now: Micros): ViolationDetail | null {
@@ -242,14 +266,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
     if (starts === undefined || program === null) return;
-    if (exit?.error)
-      this.report.excuse?.(
-        NO_CRASH.id,
-        excuseOfExit(program.invocation, exit.error.message),
-        exit.error.message,
-      );
     const { hasListened, hasConnected } = program.kernel.ports.activity;
     const hasRun = this.hasStartedUp(starts, this.view.localClock(node)) || exit?.exitCode === 0;
+    if (exit !== null) this.exits.judge(node, program, exit, hasRun);
     starts.current = null;
     starts.hasListened ||= hasListened;
     starts.hasLoaded ||= program.hasLoaded;
@@ -340,4 +359,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
         this.report.neverStarts?.(node);
     }
   }
+}
+
+/** Whether a program has ended by itself. No fault sends SIGABRT. */
+function isOwnExit({ signal }: EndNote): boolean {
+  return signal === null || signal === 'SIGABRT';
 }

@@ -52,13 +52,35 @@ async function outcomeOf(guard: string, parts: Partial<SystemParts> = {}) {
 }
 
 describe('a silent connection', () => {
-  it('gives a warning, and no verdict on liveness, if the program never notices it', async () => {
-    const { violated, warnings, properties } = await outcomeOf('', { objectives: { outage: '5s' } });
+  it('is a violation if the program never notices it, and serves no later request', async () => {
+    const { violation } = await observedRun(systemWith(''), { faults });
+    expect(violation).toMatchObject({
+      property: 'answers-in-the-end',
+      message: 'A request is never served again after a connection has gone silent.',
+      remedy: expect.stringContaining("faults: { except: ['blackhole'] }") as string,
+    });
+  });
+
+  it('gives only a warning if one call hangs on it, and later ones are served', async () => {
+    const pool = `import { connect } from 'node:net';
+      const idle = [];
+      export function measure() {
+        const socket = idle.pop() ?? connect(7000, 'hub');
+        socket.write('ping');
+        return new Promise((done) => socket.once('data', () => done(idle.push(socket))));
+      }`;
+    const nodes = { hub: programWith(HUB), meter: programWith(pool) };
+    const { violated, warnings, properties } = await outcomeOf('', { nodes });
     expect(violated).toBe(undefined);
+    expect(properties.filter(({ undecided }) => undecided !== undefined)).toEqual([]);
     expect(warnings).toEqual([
-      'meter never recovered from a silent connection to hub:7000: it still awaited a response 10 min later',
+      expect.stringContaining('meter never recovered from a silent connection to hub:7000'),
     ]);
-    expect(properties.find(({ id }) => id === 'objective-outage')?.status).toBe('not-exercised');
+  });
+
+  it('passes if a slow heartbeat notices it, although the first final requests have hung', async () => {
+    const { violated, warnings } = await outcomeOf(heartbeat(400));
+    expect({ violated, warnings }).toEqual({ violated: undefined, warnings: [] });
   });
 
   it('does not extend the run if a heartbeat notices it in time', async () => {
@@ -78,7 +100,7 @@ describe('a silent connection', () => {
     const guard = 'socket.setKeepAlive(true, 5000);';
     const idle = await observedRun(systemWith(guard), { faults, requests: [] });
     expect(idle.findings).toBe(undefined);
-    expect((await outcomeOf(guard)).warnings).toHaveLength(1);
+    expect((await outcomeOf(guard)).violated).toBe('answers-in-the-end');
   });
 
   it('gives a warning if the program only half-closes it, and waits for the peer', async () => {
@@ -119,7 +141,7 @@ describe('a silent connection', () => {
 
   it('stays silent when the server restarts, so that no RST ends it', async () => {
     const crash = { at: 3 * SECOND, fault: { kind: 'crash', node: 'hub', for: SECOND } } as const;
-    const { findings } = await observedRun(systemWith(''), { faults: [...faults, crash] });
+    const { findings } = await observedRun(systemWith(''), { faults: [...faults, crash], requests: [] });
     expect(findings?.map(({ kind }) => kind)).toEqual(['silent-connection']);
   });
 
@@ -138,6 +160,21 @@ describe('a silent connection', () => {
       Array.from({ length: times }, () => [faults[0].fault]),
     );
   });
+});
+
+it('a node that the profiled run lacks gets the fault too', async () => {
+  const [hub, first, second] = [HUB, meter(''), meter('')].map((text) => programWith(text));
+  const system = defineSystem({
+    settings: { meters: { kind: 'count', from: 1, to: 2, default: 1, summary: 'The number of meters.' } },
+    nodes: ({ meters }) => ({ hub, first, ...(meters === 2 && { second }) }),
+    faults: ['blackhole'],
+  });
+  await loadPrograms(system);
+  const plans = Array.from(
+    { length: 12 },
+    (_, seed) => system.generate(seed, undefined, { meters: [2, 2] }).plan,
+  );
+  expect(JSON.stringify(plans)).toContain('"node":"second"');
 });
 
 /** Runs the meter beside a program that has no connection, and whose call hangs if `hasBug`. */
@@ -174,7 +211,6 @@ it('a hanging call is undecided, and not exempt, if nothing waits on the silent 
 
 it.each([
   ['hangs by itself is undecided', 'measure().then(() => new Promise(() => {}))', true],
-  ['fails by itself is undecided', 'measure().then(() => calls++ > 0 ? null.length : true)', true],
   ['waits for the same server is exempt', 'new Promise(() => socket.write(""))', false],
 ])('beside a silent connection, a call at a connected node that %s', async (_, work, isUndecided) => {
   const other = programWith(`${meter('')} let calls = 0; export const work = () => ${work};`);
@@ -185,6 +221,16 @@ it.each([
   ];
   const { properties } = await observedRun(systemWith('', { nodes }), { faults, requests });
   expect(properties.find(({ id }) => id === 'answers-in-the-end')?.undecided !== undefined).toBe(isUndecided);
+});
+
+it('beside a silent connection, a call at a connected node that fails for good is a violation', async () => {
+  const other = programWith(
+    `${meter('')} let calls = 0; export const work = () => measure().then(() => calls++ === 0);`,
+  );
+  const nodes = { hub: programWith(HUB), meter: programWith(meter('')), other };
+  const requests = [8, 55].map((at) => ({ at: at * SECOND, node: 'other', body: { call: 'work' } }));
+  const { violation } = await observedRun(systemWith('', { nodes }), { faults, requests });
+  expect(violation?.seen).toBe('work() returns false');
 });
 
 it('a connection that is given up late in the recovery excuses nothing after that', async () => {
@@ -266,8 +312,8 @@ it.each([
     const { world, end } = silenced(false);
     end.awaitsResponse = true;
     if (isLinked) world.emit('onSend', BOB, DB);
-    expect(world.monitors[0].excuseFor?.({ id: 'liveness', kind: 'eventually' }, { node: null })).toBe(
-      excuse,
-    );
+    expect(
+      world.monitors[0].excuseFor?.({ id: 'answers-in-the-end', kind: 'eventually' }, { node: null }),
+    ).toBe(excuse);
   },
 );

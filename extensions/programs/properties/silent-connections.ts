@@ -49,13 +49,18 @@ const MAX_EXTRA_EVENTS = 5000;
 
 const CHECK_INTERVAL = SECOND;
 
+const OUTAGE_MESSAGE = 'A request is never served again after a connection has gone silent.';
+
+/** The liveness properties that a single hanging call violates. For the others, the system as a whole has stalled. */
+const ONE_CALL_VIOLATES = [ANSWERS_IN_THE_END, 'no-leaked-transaction', 'no-leaked-connection'];
+
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
 const TIMEOUT_HINT =
   'Close the connection after a response timeout. TCP keep-alive does not help while sent data is unacknowledged.';
 const SHORTER_KEEP_ALIVE_HINT =
   'Shorten the delay of its TCP keep-alive, or give the connection a heartbeat or a response timeout.';
 
-/** Liveness assumes that all faults have ended, and a silent connection lasts until its client gives it up. */
+/** A call on a silent connection hangs until its client gives that up, which usual pools never do. Later calls must be served. */
 export const WHILE_SILENT = defineExcuse({ effect: 'exempt', cause: 'while a connection was silent' });
 
 /** Unless a system names the fault, it has not promised to recover from it. The fault may also be a mere bystander. */
@@ -85,8 +90,8 @@ interface SilentConnection extends BlackholeNote {
 const monitors = new WeakMap<WorldView<ProcessTypes>, BlackholeMonitor>();
 
 /**
- * Returns the family that follows silent connections. Many clients can never notice one, so that is a violation only if
- * the system names the fault (`isNamed`), and otherwise a warning.
+ * Returns the family that follows silent connections. Many clients can never notice one, so holding it is a violation only if
+ * the system names the fault (`isNamed`). `answersInTheEnd` reports an outage that it causes.
  */
 export function blackholeFamilies(isNamed: boolean): readonly PropertyFamily<ProcessTypes>[] {
   return [
@@ -111,13 +116,20 @@ export function hasSilenceInRecovery(view: WorldView<ProcessTypes>): boolean {
 
 /**
  * Whether a silent connection can explain a lack of progress at the moment. It is `pending` while its client still has time
- * to give it up, and `final` after that. Null if there is none.
+ * to give it up, and `final` after that. Null if there is none. `isOutage` says that new requests stay unserved, which is
+ * a violation in the end, so that even a busy system gets the full time.
  */
 export function silenceBehind(
   view: WorldView<ProcessTypes>,
   violation: () => AffectedNodes,
+  isOutage = false,
 ): 'pending' | 'final' | null {
-  return monitors.get(view)?.silenceBehind(violation) ?? null;
+  return monitors.get(view)?.silenceBehind(violation, isOutage) ?? null;
+}
+
+/** Turns a violation into that of an outage which has outlasted the time for noticing a silent connection. It has no excuse. */
+export function asSilentOutage(view: WorldView<ProcessTypes>, violation: ViolationDetail): ViolationDetail {
+  return monitors.get(view)?.asOutage(violation) ?? violation;
 }
 
 /** The time at which the last silent connection that can affect a node has stopped doing so; Infinity if it has not. */
@@ -225,11 +237,25 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     return this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom);
   }
 
-  silenceBehind(violation: () => AffectedNodes): 'pending' | 'final' | null {
+  asOutage(violation: ViolationDetail): ViolationDetail {
+    const silent = this.linkedTo(violation).find(({ givenUpAt }) => givenUpAt === null);
+    // If the fault is named, `survives-blackhole` reports the connection itself.
+    if (silent === undefined || this.isNamed) return violation;
+    const line = `the connection from ${this.view.name(silent.client)} to ${silent.address} went silent, and ${this.formatUse(silent)}`;
+    return {
+      ...violation,
+      message: OUTAGE_MESSAGE,
+      evidence: [silent.event, ...(violation.evidence ?? [])].sort((a, b) => a - b),
+      clues: [{ label: 'silent', lines: [line] }, ...(violation.clues ?? [])],
+      remedy: `${this.hintFor(silent)} To accept the risk, give the system faults: { except: ['blackhole'] }.`,
+    };
+  }
+
+  silenceBehind(violation: () => AffectedNodes, isOutage: boolean): 'pending' | 'final' | null {
     if (this.silent.length === 0) return null;
     const lasting = this.linkedTo(violation()).filter((each) => this.lasts(each));
     if (lasting.length === 0) return null;
-    return lasting.some((each) => each.givenUpAt !== null || this.view.now < this.deadlineOf(each))
+    return lasting.some((each) => each.givenUpAt !== null || this.view.now < this.deadlineOf(each, isOutage))
       ? 'pending'
       : 'final';
   }
@@ -266,7 +292,8 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   }
 
   excuseFor(info: PropertyInfo, violation: ViolationDetail): Excuse | null {
-    if (this.silent.length === 0 || info.id === SURVIVES_BLACKHOLE) return null;
+    if (this.silent.length === 0 || info.id === SURVIVES_BLACKHOLE || violation.message === OUTAGE_MESSAGE)
+      return null;
     const linked = this.linkedTo(violation);
     const isLiveness = info.kind === 'eventually';
     if (linked.length === 0 || (!isLiveness && (this.isNamed || !isObjective(info)))) return null;
@@ -274,7 +301,8 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     const missedFrom = isLiveness ? Infinity : Math.min(...(violation.evidence ?? []));
     const causes = linked.filter((each) => this.lasts(each) || missedFrom <= each.givenUpAfter);
     // An idle connection may carry a subscription, but nothing shows that anybody waits for it.
-    if (causes.some((each) => !this.isIdle(each)) && this.isAllLinked(violation)) return WHILE_SILENT;
+    const isAwaited = causes.some((each) => !this.isIdle(each)) && this.isAllLinked(violation);
+    if (isAwaited && (!isLiveness || ONE_CALL_VIOLATES.includes(info.id))) return WHILE_SILENT;
     // A program that has closed the connection must fail or retry its calls. Other properties may have missed a deadline.
     const mustHaveRecovered =
       this.isNamed ||
@@ -300,9 +328,9 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     });
   }
 
-  private deadlineOf({ since }: SilentConnection): Micros {
+  private deadlineOf({ since }: SilentConnection, isOutage = false): Micros {
     const extraEvents = this.view.events - (this.regularEvents ?? Infinity);
-    return since + (!this.isNamed && extraEvents >= MAX_EXTRA_EVENTS ? MIN_WAIT : MAX_WAIT);
+    return since + (!this.isNamed && !isOutage && extraEvents >= MAX_EXTRA_EVENTS ? MIN_WAIT : MAX_WAIT);
   }
 
   /** A connection that is given up during the recovery has shortened that, so the system gets time to react. */

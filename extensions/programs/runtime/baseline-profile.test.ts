@@ -18,6 +18,7 @@ it('combines what the running programs do, and counts delays from 50 ms to 20 s 
       new Set([0, 3]),
     ),
   ).toEqual({
+    nodes: ['a', 'b', 'down', 'pure'],
     delays: [50_000, 20_000_000],
     dependencies: ['a'],
     clockRereads: new Map(),

@@ -100,6 +100,7 @@ export function profileOfRun(
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
   const timeouts = [...delays].filter((ms) => ms >= DELAYS_MS.min && ms <= DELAYS_MS.max);
   return {
+    nodes: spec.system.nodes.map(({ name }) => name),
     delays: timeouts.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
     syncing,
     changing,

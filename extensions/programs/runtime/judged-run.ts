@@ -15,7 +15,6 @@ export interface JudgedResult extends RunResult {
 /** Judges a run by the rules of every verdict. `required` has the ids of the properties that it must exercise. */
 export function judged(result: RunResult, found: RunFindings, required: readonly string[]): JudgedResult {
   const verdict = runVerdict({ ...found, result, required });
-  const isVacuous = verdict.outcome === 'vacuous';
   const unexercised = verdict.unproven.filter(({ undecided }) => undecided === 0);
   return {
     ...result,
@@ -23,7 +22,7 @@ export function judged(result: RunResult, found: RunFindings, required: readonly
     undecided: [
       ...(result.neverStarted === undefined ? [] : [`${result.neverStarted} never started`]),
       ...untestedReasons({ ...found, result, required }),
-      ...(isVacuous ? unexercised.map(({ id }) => `${id} was never exercised`) : []),
+      ...(verdict.lacksEvidence ? unexercised.map(({ id }) => `${id} was never exercised`) : []),
       ...(undecidedField(verdict).undecided ?? []),
     ],
     warnings: (found.findings ?? []).map(({ text, remedy }) =>

@@ -22,7 +22,12 @@ const CODE = `import http from 'node:http';
 
 async function profileWith(properties: SystemParts['properties']) {
   const requests = { app: ['work', 'poll', 'acquire', 'fail', 'release'].map((call) => ({ call })) };
-  const system = defineSystem({ nodes: { app: programWith(CODE) }, requests, properties });
+  const system = defineSystem({
+    nodes: { app: programWith(CODE) },
+    requests,
+    properties,
+    defaultProperties: false,
+  });
   await loadCode(system);
   return baselineProfileOf(system);
 }

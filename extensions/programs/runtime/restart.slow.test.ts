@@ -52,7 +52,7 @@ describe('a program that exits', () => {
   const again = ['200', 'ECONNREFUSED', '200'];
 
   it('restarts after an error on a machine that kept running, so no data is lost', async () => {
-    const { server, answers } = await outcome({ ENDS: '1' });
+    const { server, answers } = await outcome({ ENDS: '1' }, { tolerate: ['exit code 1'] });
     expect(server).toEqual(['start', 'exit 1', 'start']);
     expect(answers).toEqual(again);
   });
@@ -60,7 +60,7 @@ describe('a program that exits', () => {
   it('stays down if it exits without an error, or if restarts are disabled', async () => {
     const finished = { answers: again.slice(0, 2), violated: null };
     expect(await outcome({ ENDS: '0' })).toEqual({ server: { exitCode: 0 }, ...finished });
-    expect(await outcome({ ENDS: '3' }, { restart: false })).toEqual({
+    expect(await outcome({ ENDS: '3' }, { restart: false, tolerate: ['exit code 3'] })).toEqual({
       server: { exitCode: 3 },
       ...finished,
     });

@@ -11,7 +11,7 @@ import type { SimulatedProcess } from './simulated-process.ts';
 import { restartDelay } from './restart.ts';
 import type { RestartOptions } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
-import { isTolerated } from './tolerated-errors.ts';
+import { isProgrammingError, isTolerated } from './tolerated-errors.ts';
 import { hostFailureOf } from './host-failure.ts';
 import { NODE_VERSION } from '../node/process/version.ts';
 
@@ -49,6 +49,9 @@ export function runsAfter(note: unknown): boolean | undefined {
 const EXIT_UNSETTLED_TOP_LEVEL_AWAIT = 13;
 /** Node's exit code for an exception in an `uncaughtException` handler. */
 const EXIT_HANDLER_FAILED = 7;
+
+/** The time after an uncaught error within which an exit counts as its consequence. A handler may shut down gracefully. */
+const SHUTDOWN_MICROS = 30_000_000;
 
 /** Grace period between SIGTERM and SIGKILL in an upgrade or downgrade, as with `docker stop`. */
 const GRACE_MICROS = 10_000_000;
@@ -100,6 +103,8 @@ export class Termination {
   private lastError: EndNote['error'] = null;
   /** The error that fails the run, which `RunningProgram.settle` throws. An expected crash sets none. */
   private failure: { readonly error: unknown } | null = null;
+  /** The last uncaught error that was offered to the program's handlers, and has not ended it. */
+  private handled: { readonly error: unknown; readonly at: number } | null = null;
   /** Whether `beforeExit` has been emitted. */
   private hasEmittedBeforeExit = false;
 
@@ -124,6 +129,7 @@ export class Termination {
   fail(process: SimulatedProcess, error: unknown, promise: unknown): void {
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
+    this.handled = { error, at: this.kernel.now };
     try {
       // Offer the error to the program's handlers in Node's order; the first one that takes it prevents the
       // crash.
@@ -150,20 +156,26 @@ export class Termination {
   }
 
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
+    this.recordCrash(error);
+    this.exit(process, code);
+  }
+
+  private recordCrash(error: unknown): void {
+    this.handled = null;
     this.lastError = summarizeError(error);
     const ofHost = hostFailureOf(error);
     if (ofHost !== null) this.failure = { error: ofHost };
     else if (this.ended !== null) this.thrown = { error };
     else if (this.expects(error)) log('error', format('Uncaught', error));
     else this.failure ??= { error };
-    this.exit(process, code);
   }
 
   /** Whether an uncaught error does not fail the run. A delay in the option `restart` alone allows every one. */
   private expects(error: unknown): boolean {
     const { restart, tolerate } = this.options;
     if (tolerate !== undefined) return isTolerated(error, tolerate);
-    return restart === undefined ? isFailedStart(this.kernel) : restart !== false;
+    if (restart !== undefined) return restart !== false;
+    return isFailedStart(this.kernel) && !isProgrammingError(thrownText(error));
   }
 
   /**
@@ -280,9 +292,19 @@ export class Termination {
     this.end(code);
   }
 
+  /** A handler that logs an uncaught error and then exits with an error code has not prevented the crash. */
+  private blameHandledError(): void {
+    const { handled, kernel, options } = this;
+    if (handled === null || this.ended !== null || this.signalled !== null) return;
+    // `tolerate` may also name what the handler has logged.
+    const isDeclared = isTolerated(currentProgramOrNull()?.lastLog, options.tolerate ?? []);
+    if (kernel.now - handled.at <= SHUTDOWN_MICROS && !isDeclared) this.recordCrash(handled.error);
+  }
+
   /** Ends the process. Its machine keeps running, and may restart it. */
   private end(code: number): void {
     if (this.exitCode !== null) return;
+    if (code !== 0) this.blameHandledError();
     this.exitCode = code;
     for (const action of this.atEnd) action();
     const { signalled: signal, lastError, thrown } = this;

@@ -1,3 +1,4 @@
+import type { ProgramRecord } from '../../../sim/index.ts';
 import { thrownText } from '../../../sim/primitives/values/thrown-text.ts';
 
 /** The uncaught errors that a program may end with: parts of their texts, or patterns. */
@@ -37,4 +38,28 @@ function textsOf(error: unknown, depth: number): readonly string[] {
     ...(typeof code === 'string' ? [code] : []),
     ...causes.flatMap((each) => textsOf(each, depth - 1)),
   ];
+}
+
+/** The errors that the runtimes raise for faulty code. `fetch` reports a network error as a TypeError too. */
+const PROGRAMMING_ERROR =
+  /\b(?:TypeError: (?!fetch failed|terminated)|ReferenceError: |AssertionError\b|panic: runtime error: )/;
+
+/** Whether the text of an error shows faulty code. */
+export function isProgrammingError(error: string): boolean {
+  return PROGRAMMING_ERROR.test(error);
+}
+
+/** The first line of an error, and where it was thrown. */
+export type ErrorSummary = NonNullable<ProgramRecord['lastError']>;
+
+/** Extracts the first line and the first source location from a logged error. */
+export function parseLoggedError(text: string): ErrorSummary {
+  const [message = ''] = text.split('\n', 1);
+  const [, place = null] = /\n\s+at (?:.*\()?([^()\s]+:\d+:\d+)\)?/.exec(text) ?? [];
+  return { message, place };
+}
+
+/** Formats an error with its location. */
+export function formatError({ message, place }: ErrorSummary): string {
+  return place === null ? message : `${message} (${place})`;
 }

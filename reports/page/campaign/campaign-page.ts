@@ -101,7 +101,7 @@ function header(summary: CampaignSummary): string[] {
 
 function missingEvidence(summary: CampaignSummary): string[] {
   const verdict = campaignVerdict(summary);
-  const unproven = verdict.outcome === 'vacuous' ? verdict.unproven : [];
+  const unproven = verdict.lacksEvidence ? verdict.unproven : [];
   const idle = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
   return [
     ...summary.vacuous.map((reason) => `Nothing was tested: ${reason}`),

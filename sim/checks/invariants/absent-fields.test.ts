@@ -49,9 +49,9 @@ it.each<[Condition, string]>([
   [(world) => [world.state('a').term, world.state('a').leader], 'state.leaderId instead of state.leader'],
   [(world) => world.state('a').log[0].indx, 'state.log[].index instead of'],
   [(world) => world.responses[0].response.body.orderID, 'response.body.orderId instead of'],
-])('warns of an absent field beside a similar one (%#)', (condition, hint) => {
+])('doubts an absent field beside a similar one (%#)', (condition, hint) => {
   expect(unmetBy(condition)).toMatchObject([
-    { isWarning: true, remedy: expect.stringContaining(hint) as string },
+    { needsCampaign: true, remedy: expect.stringContaining(hint) as string },
   ]);
 });
 
@@ -59,7 +59,7 @@ it.each([
   [[{ ticket: 1 }, ''], 1],
   [[{ error: 'busy' }, '7'], 0],
   [[[1, 2]], 0],
-])('warns of a condition that takes a parsed body for a text, unless some are (%j)', (bodies, warnings) => {
+])('doubts a condition that takes a parsed body for a text, unless some are (%j)', (bodies, warnings) => {
   const fields = new AbsentFields('p', '');
   const responses = bodies.map((body: unknown) => ({ ...HTTP, response: { ...HTTP.response, body } }));
   fields.probe({ nodes: [], responses }, (world) =>

@@ -63,9 +63,9 @@ export class AbsentFields {
     const id = `each response.body that ${this.property} reads`;
     if (hasScalarBody) return [{ id, isMet: true, reason: '' }];
     if (!hasConvertedBody) return [];
-    const reason = 'is an object, but it converts that to [object Object] or NaN';
+    const reason = 'which is an object, but it converts that to [object Object] or NaN';
     const remedy = 'A body of JSON is already parsed: read its fields, or use JSON.stringify.';
-    return [{ id, isMet: false, reason, remedy, isWarning: true }];
+    return [{ id, isMet: false, reason, remedy }];
   }
 
   /**
@@ -129,8 +129,9 @@ export class AbsentFields {
       const reason = `because it reads ${path}.${field}, which cannot exist`;
       return { id, isMet: false, reason, property: this.property, ...hint };
     }
-    if (similar !== null || isFixed(read))
-      return { id, isMet: false, reason: 'is always absent', isWarning: true, ...hint };
+    if (isFixed(read)) return { id, isMet: false, reason: 'is always absent', isWarning: true, ...hint };
+    if (similar !== null)
+      return { id, isMet: false, reason: 'which is always absent', needsCampaign: true, ...hint };
     const reason = `is always absent, such as ${path}.${field}`;
     return { id: this.blindness, isMet: false, reason, isWarning: true };
   }

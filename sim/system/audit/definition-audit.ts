@@ -30,9 +30,7 @@ const A_LIMIT = { noneBecause: 'It only limits the faults, which have their own 
 const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionObligation } = {
   nodes: (run) => (run.system.programs.length > 0 ? programAudit(run) : timerAudit(run)),
   properties: propertyAudit,
-  defaultProperties: {
-    noneBecause: 'Those that are checked are required, and the programs warn of the others.',
-  },
+  defaultProperties: IN_EVERY_RUN,
   accept: { noneBecause: 'Each run reports which of them it had, and a campaign names those that none had.' },
   consensus: (run) => allAudits([consensusAudit(run), run.system.cluster?.responseAudit() ?? auditOf([])]),
   headlines: ONLY_IN_REPORTS,

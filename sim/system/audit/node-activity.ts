@@ -20,6 +20,8 @@ export class NodeActivity implements Monitor<ProcessTypes> {
   hasReachedClient = false;
   /** Whether a request has changed a state, or caused a message to a member. */
   hasRequestActed = false;
+  /** The event in which each node has last stopped. */
+  readonly stoppedIn: (number | undefined)[] = [];
   /** The packets of programs come from their kernels too, so these hooks are defined only for state machines. */
   readonly onSend?: (from: NodeIndex, to: NodeIndex) => void;
   readonly onRespond?: (node: NodeIndex) => void;
@@ -34,7 +36,6 @@ export class NodeActivity implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly byNode: (Restart | undefined)[] = [];
   private readonly senders: boolean[] = [];
-  private readonly stopped = new Set<NodeIndex>();
 
   /** `program` is one of the system's programs, if it has any. */
   constructor(view: WorldView<ProcessTypes>, program: Pick<ClientTerms, 'runsAfter'> | undefined) {
@@ -75,13 +76,13 @@ export class NodeActivity implements Monitor<ProcessTypes> {
 
   onStart(node: NodeIndex): void {
     const { view } = this;
-    if (!this.stopped.has(node) || !view.isMember(node)) return;
+    if (this.stoppedIn[node] === undefined || !view.isMember(node)) return;
     const hadSent = this.senders[node] === true;
     this.byNode[node] ??= { name: view.name(node), event: view.events, hadSent, hasSent: false, inputs: 0 };
   }
 
   onStop(node: NodeIndex): void {
-    this.stopped.add(node);
+    this.stoppedIn[node] = this.view.events;
   }
 
   private recordSend(node: NodeIndex): void {

@@ -1,4 +1,5 @@
 import { isOwnRequest } from '../../consensus/plans/declared-requests.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Monitor } from '../../checks/property/property.ts';
 import type { WorldView } from '../../checks/property/world-view.ts';
@@ -17,6 +18,9 @@ export type RequestSource = 'plan' | 'client' | 'cluster';
 /** A request, and what has become of it so far. */
 export interface RequestOutcome {
   readonly source: RequestSource;
+  readonly node: NodeIndex;
+  /** The time of its response, or of its arrival while it is open. */
+  changedAt: Micros;
   /** The number of the event in which it has arrived. */
   readonly event: number;
   /** `doubtful`: it counts as served by default, but its response looks like a refusal. */
@@ -51,9 +55,9 @@ export class RequestOutcomes implements Monitor<ProcessTypes> {
     return [...this.known];
   }
 
-  onRequest(_node: NodeIndex, id: number, body: unknown, origin: NodeIndex): void {
-    if (origin < 0) this.begin(id, isOwnRequest(body) ? 'cluster' : 'plan');
-    else if (this.terms.countsMessages) this.begin(id, 'client');
+  onRequest(node: NodeIndex, id: number, body: unknown, origin: NodeIndex): void {
+    if (origin < 0) this.begin(node, id, isOwnRequest(body) ? 'cluster' : 'plan');
+    else if (this.terms.countsMessages) this.begin(node, id, 'client');
   }
 
   onRespond(_node: NodeIndex, id: number, response: unknown): void {
@@ -61,20 +65,26 @@ export class RequestOutcomes implements Monitor<ProcessTypes> {
     if (request === undefined) return;
     const outcome = this.outcomeOf(request.source, response);
     if (outcome === null) this.known.delete(request);
-    else Object.assign(request, { outcome, response });
+    else Object.assign(request, { outcome, response, changedAt: this.view.now });
   }
 
   onNote(node: NodeIndex, note: unknown): void {
     const operation = this.terms.operationIn?.(note);
     if (operation === undefined) return;
     const key = `${node} ${operation.id}`;
-    if (operation.status === 'begun') return this.begin(key, 'client');
+    if (operation.status === 'begun') return this.begin(node, key, 'client');
     const request = this.take(key);
     if (request !== undefined) request.outcome = operation.status === 'served' ? 'served' : 'unserved';
   }
 
-  private begin(key: number | string, source: RequestSource): void {
-    const request: RequestOutcome = { source, event: this.view.events, outcome: 'open' };
+  private begin(node: NodeIndex, key: number | string, source: RequestSource): void {
+    const request: RequestOutcome = {
+      source,
+      node,
+      changedAt: this.view.now,
+      event: this.view.events,
+      outcome: 'open',
+    };
     this.open.set(key, request);
     this.known.add(request);
   }

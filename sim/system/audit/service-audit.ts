@@ -2,6 +2,7 @@ import { formatResponse } from '../../consensus/story/format-response.ts';
 import type { ObligationResult } from '../../checks/property/obligations.ts';
 import { SERVED_REQUESTS } from '../../checks/property/obligations.ts';
 import type { Audit } from '../../runs/results/audit.ts';
+import { DEFAULT_RECOVERY } from '../definition/normal-definition.ts';
 import { RequestOutcomes } from './request-outcomes.ts';
 import type { RequestOutcome } from './request-outcomes.ts';
 import type { AuditedRun } from './audited-run.ts';
@@ -17,7 +18,7 @@ const isServed = ({ outcome }: RequestOutcome): boolean => outcome === 'served';
 /**
  * Every invariant holds in a system that does nothing. So some run of a campaign must serve a request, and some run must
  * still work after the restart of each node. The rule is the same for processes and programs. It makes a campaign vacuous
- * if the system's `isServed` accepts no response, and is otherwise a warning.
+ * if the system's `isServed` accepts no response, and otherwise incomplete.
  */
 export function serviceAudit(run: AuditedRun): Audit {
   const { definition, system } = run;
@@ -49,6 +50,7 @@ export function serviceAudit(run: AuditedRun): Audit {
         ...served(judged, all, run, watched.activity),
         ...servedAfterRestarts(judged, watched.activity),
         ...activeAfterRestarts(watched.activity),
+        ...(definition.responses === 'expected' ? stuckClients(judged, watched.activity, run) : []),
       ];
     },
   };
@@ -84,7 +86,7 @@ function served(
   const unmet = (reason: string, remedy?: string): readonly ObligationResult[] =>
     judged.length < (isPlanned ? 1 : MIN_IN_VAIN)
       ? []
-      : [{ id, isMet: false, reason, isWarning: true, ...(remedy !== undefined && { remedy }) }];
+      : [{ id, isMet: false, reason: `which ${reason}`, ...(remedy !== undefined && { remedy }) }];
   const met = [{ id, isMet: true, reason: '' }];
   if (last === undefined) {
     // A member can also reach its client with a plain message.
@@ -115,10 +117,40 @@ function servedAfterRestarts(
   const lastServed = judged.findLast(isServed)?.event;
   if (lastServed === undefined) return [];
   return restarts.flatMap(({ name, event }): ObligationResult[] => {
-    const id = `after a restart of ${name}, no request`;
+    const id = `the restart of ${name}`;
     const isMet = lastServed > event;
     const isEvident = judged.filter((each) => each.event > event).length >= MIN_IN_VAIN;
-    return isMet || isEvident ? [{ id, isMet, reason: 'was ever served again', isWarning: true }] : [];
+    return isMet || isEvident
+      ? [{ id, isMet, reason: 'after which no request was ever served again', needsCampaign: true }]
+      : [];
+  });
+}
+
+/**
+ * A client can always repeat its message, so no fault excuses a request that it never completes. One that it has forgotten in
+ * a crash does not count, and neither does one of a client that was still making progress. Programs have `answersInTheEnd`.
+ */
+function stuckClients(
+  judged: readonly RequestOutcome[],
+  { stoppedIn }: NodeActivity,
+  { system: { names, clients, programs }, input: { seed, span } }: AuditedRun,
+): readonly ObligationResult[] {
+  if (programs.length > 0 || span.recovery < DEFAULT_RECOVERY) return [];
+  return clients.flatMap((name): ObligationResult[] => {
+    const node = names.indexOf(name);
+    const own = judged.filter((each) => each.source === 'plan' && each.node === node);
+    const lateFrom = span.chaos + span.recovery / 2;
+    const stuck = own.filter(
+      ({ outcome, event, changedAt }) =>
+        outcome === 'open' && event > (stoppedIn[node] ?? -1) && changedAt < lateFrom,
+    );
+    const isProgressing = own.some(({ outcome, changedAt }) => outcome !== 'open' && changedAt >= lateFrom);
+    // The lack of any response has its own obligation.
+    if (stuck.length === 0 || isProgressing || judged.every(({ outcome }) => outcome === 'open')) return [];
+    const reason = `of which ${stuck.length} never got a response with seed ${seed}, not even in the recovery`;
+    const remedy =
+      "Let the client retry or give up, or give the system a longer recovery. If a request may stay open, give it responses: 'optional'.";
+    return [{ id: `the requests of ${name}`, isMet: false, reason, remedy }];
   });
 }
 
@@ -128,11 +160,11 @@ function activeAfterRestarts({ restarts }: NodeActivity): readonly ObligationRes
     hasSent || (hadSent && inputs >= MIN_IN_VAIN)
       ? [
           {
-            id: `after its restart, ${name}`,
+            id: `the restarted node ${name}`,
             isMet: hasSent,
-            reason: 'never sent a message or a response again',
+            reason: 'which never sent a message or a response again',
             remedy: "If it is meant to stop for good, give the system faults: { except: ['crash'] }.",
-            isWarning: true,
+            needsCampaign: true,
           },
         ]
       : [],

@@ -100,7 +100,8 @@ function validateOptions(definition: StatedDefinition): string | null {
   if (typeof defaultProperties !== 'boolean' && defaultProperties !== 'auto')
     return "defaultProperties must be true, false or 'auto'";
   const { responses = 'expected' } = definition;
-  if (!['expected', 'none'].includes(responses)) return "responses must be 'expected' or 'none'";
+  if (!['expected', 'optional', 'none'].includes(responses))
+    return "responses must be 'expected', 'optional' or 'none'";
   if (responses === 'none' && definition.isServed !== undefined)
     return "isServed has nothing to judge with responses: 'none': give only one of them";
   return (

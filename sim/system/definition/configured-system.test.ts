@@ -45,7 +45,7 @@ it('evaluates the first and the latest settings only once', () => {
   expect(seen).toEqual([1, 2, 3, 2]);
 });
 
-it('asks the first program for default properties only if nothing else is checked', () => {
+it('asks the first program for default properties, whatever else is checked', () => {
   const a = scriptedProgram({
     defaultProperties: ({ hasDatabase }) => [always(`database ${hasDatabase}`, () => true)],
   });
@@ -55,9 +55,10 @@ it('asks the first program for default properties only if nothing else is checke
       .join();
   expect(names({})).toBe('database-false');
   expect(names({ isDatabase: true })).toBe('database-true');
-  expect(names({ invariants: [fine] })).toBe('');
-  expect(names({}, { objectives: { p50: 1 } })).toBe('');
-  expect(names({}, { objectives: { p50: 1 }, properties: [fine] })).toBe('fine');
+  expect(names({ invariants: [fine] })).toBe('database-false');
+  expect(names({}, { objectives: { p50: 1 } })).toBe('database-false');
+  expect(names({}, { objectives: { p50: 1 }, properties: [fine] })).toBe('fine,database-false');
+  expect(names({}, { properties: [fine], defaultProperties: false })).toBe('fine');
   expect(
     configured({ nodes: { a: scriptedProgram({ invariants: [fine] }) }, properties: [] }).properties,
   ).toEqual([]);

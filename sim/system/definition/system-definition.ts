@@ -76,7 +76,7 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
   /**
    * Whether programs are also checked by `noServerErrors`, `answersInTheEnd` and `noLeaks`. With the default, `'auto'`, they
-   * are if the system has no property, invariant or objective. Otherwise, what these would find is only a warning.
+   * are, but the properties of `consensus` replace the first two.
    */
   readonly defaultProperties?: boolean | 'auto';
   /** Known failures that are counted, and do not fail a run. The report of a failure has the entry. Default: none. */
@@ -136,8 +136,11 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
    * error or has a status of 500 or more.
    */
   isServed?(this: void, answer: unknown): boolean;
-  /** `'none'` says that requests only make a node act, and are meant to get no response. Default: `'expected'`. */
-  readonly responses?: 'expected' | 'none';
+  /**
+   * `'none'` says that requests only make a node act, and are meant to get no response. `'optional'` says that a client may
+   * leave some of them open for good. Default: `'expected'`.
+   */
+  readonly responses?: 'expected' | 'optional' | 'none';
   /** Service-level objectives: a run that misses one fails. A scenario file can override them. Default: none. */
   readonly objectives?: StatedObjectives;
   /** Creates an observer whose findings reports list under `warnings`, whatever the verdict. */

@@ -37,6 +37,7 @@ it('streaming machines converge on the same state despite crashes, power losses 
   const system = defineSystem({
     nodes: { a: memberAt('a'), b: memberAt('b'), c: memberAt('c') },
     requests: { a: requests, b: requests, c: requests },
+    defaultProperties: false,
     properties: [
       always<Seen | { exitCode: number }>(
         'each state begins as every other, and has no text twice',

@@ -58,6 +58,7 @@ function exempt(
 export function clusterSystem(role: Role): DefinedSystem {
   const flag = { kind: 'count', from: 0, to: 1, default: [0, 1] } as const;
   const system = defineSystem({
+    defaultProperties: false,
     settings: {
       grows: { ...flag, summary: 'Whether one member begins the cluster, and the others are added.' },
       compacts: { ...flag, summary: 'Whether members take a snapshot every ten entries.' },

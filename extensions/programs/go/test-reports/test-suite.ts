@@ -16,10 +16,14 @@ export function packageSuite(result: PackageResult, requiresComplete = false): J
   if (result.kind === 'tested' && verdict.undecided.length > 0) {
     const texts = formatUndecided(verdict);
     // Other packages may have tests that run.
-    const outcome = completedOutcome({ ...verdict, isSample: true }, requiresComplete, {
-      message: `undecided: ${texts[0]}`,
-      text: texts.join('\n'),
-    });
+    const outcome = completedOutcome(
+      { ...verdict, outcome: verdict.outcome === 'vacuous' ? 'incomplete' : verdict.outcome },
+      requiresComplete,
+      {
+        message: `undecided: ${texts[0]}`,
+        text: texts.join('\n'),
+      },
+    );
     cases.push({ name: COMPLETED, realMs: 0, outcome });
   }
   return { name: result.importPath, properties: [], cases, output: '' };

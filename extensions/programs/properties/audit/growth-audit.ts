@@ -5,7 +5,7 @@ import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { growingConnections } from '../connection-growth.ts';
 import { NO_LEAKS } from '../ready-made/no-leaks.ts';
 
-/** Warns of connections that grow in number, unless the system has declined the default properties and lacks `noLeaks`. */
+/** Doubts connections that grow in number, unless the system has declined the default properties and lacks `noLeaks`. */
 export function growthAudit({ definition, system }: AuditedRun): Audit {
   const isListed = system.listedProperties.some(({ name }) => name === NO_LEAKS);
   if (definition.defaultProperties === false && !isListed) return auditOf([]);

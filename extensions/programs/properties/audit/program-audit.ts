@@ -1,7 +1,8 @@
 import { allAudits } from '../../../../sim/runs/results/audit.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
-import { advisoryAudit } from './advisory-audit.ts';
+import { connectionAudit } from './connection-audit.ts';
+import { effectAudit } from './effect-audit.ts';
 import { growthAudit } from './growth-audit.ts';
 import { nodeAudit } from './node-obligations.ts';
 import { recordAudit } from './record-audit.ts';
@@ -14,7 +15,8 @@ export function programAudit(run: AuditedRun): Audit {
     nodeAudit(),
     recordAudit(run),
     responseAudit(run),
-    advisoryAudit(run),
+    connectionAudit(run),
+    effectAudit(run),
     growthAudit(run),
     writeAudit(run),
   ]);

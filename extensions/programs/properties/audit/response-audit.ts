@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND, formatDuration } from '../../../../sim/index.ts';
 import type { ObligationResult } from '../../../../sim/index.ts';
-import { warning } from '../../../../sim/checks/property/obligations.ts';
+import { doubt, warning } from '../../../../sim/checks/property/obligations.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
@@ -47,6 +47,7 @@ export function responseAudit(run: AuditedRun): Audit {
       return [
         ...unexpectedSuccesses(completed, run),
         ...(awaitsRecovery ? byKind(completed).flatMap((alike) => lastingChanges(alike, run)) : []),
+        ...(run.definition.defaultProperties === false ? [] : faultyCalls(completed)),
         ...quickErrors(completed, run),
         ...implausibleTimeouts(run),
       ];
@@ -120,10 +121,38 @@ function lastingChanges(
       status === NOT_FOUND ? plain.filter((each) => final.map(urlOf).includes(urlOf(each))) : plain;
     if (!final.every((each) => each.status === status) || before.every((each) => (each.status ?? 0) >= 400))
       return [];
-    const reason = 'first came after a fault, and lasted to the end of the run';
-    const remedy = `answersInTheEnd counts it as served. If it is meant, give the request expectedStatus: ${status}.`;
-    return [{ id, isMet: false, reason, remedy, isWarning: true }];
+    // The option `isServed` has declared that this status is a success.
+    if (isServedAsStated !== undefined) return [];
+    const reason = `because ${id} first came after a fault, and lasted to the end of the run with seed ${input.seed}`;
+    const remedy =
+      'A fault may have destroyed a key, a session or data. If the status is meant, say so with the option isServed.';
+    return [{ id, isMet: false, reason, remedy, property: ANSWERS_IN_THE_END }];
   });
+}
+
+/** The messages with which V8 reports faulty code. The response to a call lacks the error's name. */
+const ENGINE_ERROR =
+  /^Cannot (?:read|set|destructure) propert|\bis not (?:a function|a constructor|defined|iterable)$/;
+
+/** A function may reject a call on purpose, as a server does with a 4xx status. An error of the language is like a 500. */
+function faultyCalls(completed: readonly Completed[]): readonly ObligationResult[] {
+  const faulty = completed.filter(
+    ({ request, response, precedesFaults }) =>
+      precedesFaults &&
+      !isFetch(request) &&
+      ENGINE_ERROR.test((Object(response) as HttpResponse).error ?? ''),
+  );
+  const remedy = 'If the call is meant to fail, catch the error in its function, and return a result.';
+  return byKind(faulty).flatMap(([first]) =>
+    first === undefined
+      ? []
+      : {
+          id: kindOf(first.request),
+          isMet: false,
+          reason: `because without any fault, ${formatOperation(first)}`,
+          remedy,
+        },
+  );
 }
 
 /** An error meets an objective on latency as well as a success does. */
@@ -135,8 +164,8 @@ function quickErrors(
   if (served !== undefined || (p50 ?? p95 ?? p99) === undefined) return [];
   const unserved = completed.filter(({ response }) => (definition.isServed ?? isServed)(response) === false);
   if (2 * unserved.length <= completed.length) return [];
-  const reason = `was met mostly by requests that were not served: ${unserved.length} of ${completed.length}`;
-  return [warning('the objective on latency', reason, 'Set the objective served too.')];
+  const reason = 'which was met mostly by requests that were not served';
+  return [doubt('the objective on latency', reason, 'Set the objective served too.')];
 }
 
 /** From this number of milliseconds on, a timeout outlasts most runs, and is probably a multiple of `SECOND`. */

@@ -6,7 +6,7 @@ import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import { hasCommittedWrite } from '../../databases/shared/committed-writes.ts';
 import { runningPrograms } from '../running-nodes.ts';
 
-/** Warns of a database whose invariants have seen only its initial data, in which they can hardly fail. */
+/** Doubts a database whose invariants have seen only its initial data, in which they can hardly fail. */
 export function writeAudit({ system }: AuditedRun): Audit {
   const guarded = system.nodes.flatMap(({ name, process }) =>
     isSettling(process) && (process.invariants ?? []).length > 0 ? [name] : [],
@@ -21,9 +21,8 @@ export function writeAudit({ system }: AuditedRun): Audit {
             .map((each) => ({
               id: `the invariants of ${each.name}`,
               isMet: hasCommittedWrite(each),
-              reason: 'saw only its initial data, because no client committed a write',
+              reason: 'which saw only its initial data, because no client committed a write',
               remedy: 'Send requests that write, and see whether their transactions commit.',
-              isWarning: true,
             }));
         },
       }),

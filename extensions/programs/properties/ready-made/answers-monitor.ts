@@ -43,6 +43,7 @@ import {
   awaitsSilence,
   callsSilence,
   isBehindSilence,
+  silenceBehind,
   unexplainedFirst,
 } from '../silent-connections.ts';
 
@@ -222,6 +223,11 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       report.excuse?.(ANSWERS_IN_THE_END, AFTER_SILENCE, formatOperation(operation));
   }
 
+  /** Whether a connection that can affect a node is silent at the moment. */
+  private isSilenced(node: NodeIndex): boolean {
+    return silenceBehind(this.view, () => ({ node })) !== null;
+  }
+
   private isHanging({ requestedAt }: Operation): boolean {
     return this.view.now - requestedAt >= DEFAULT_TIMEOUT;
   }
@@ -311,6 +317,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     const failures = [isHanging ? this.hanging(oldest) : null, this.failing()].filter(
       (each) => each !== null,
     );
+    // A silent connection excuses a call that hangs, but not the failure of all later ones.
+    if (failures.every(({ node }) => this.isSilenced(node))) failures.reverse();
     const [failure = null] = unexplainedFirst(view, failures, ({ node }) => node);
     if (!this.wait.isWaiting) {
       this.isOverdue =
@@ -403,6 +411,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     const { tries, last, earlier } = failing[0];
     return {
       subject: tries[0],
+      isOutage: true,
       node: last.node,
       forbidsJump: hangs(this.view, last),
       setAside: () => this.setAside(last),
@@ -416,7 +425,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       retry: () => {
         // Only a request that hangs behind silence, and so cannot be woken by these, does not hold them back.
         const isApart = (node: NodeIndex): boolean =>
-          isBehindSilence(this.view, node) && !isBehindSilence(this.view, last.node);
+          this.isSilenced(node) ||
+          (isBehindSilence(this.view, node) && !isBehindSilence(this.view, last.node));
         if (![...this.open].every(({ node }) => isApart(node))) return;
         for (const each of failing) this.report.probe?.(each.last.node, each.last.request);
       },

@@ -27,7 +27,7 @@ it.each<[string, (world: MockWorld) => unknown, string, boolean?]>([
   [
     'a power loss without any sync',
     (world) => world.exchange(ANN, set('a')).note(ANN, { kind: 'lost' }),
-    'a b none',
+    'a',
   ],
   [
     'a power loss before the write',
@@ -65,11 +65,11 @@ it.each(['fsync', 'fsync-done'])(
       node: ANN,
       others: [BOB],
       message: 'An acknowledged write is lost.',
-      expected: 'b-c, since set("k", "b-c--") was acknowledged',
+      expected: 'b-c, since set("k", "b-c--") was acknowledged 0 ms before a power loss',
       seen: 'get("k") returns "a"',
       subject: ['k', 'b-c'],
       evidence: [2, 3, 4, 5, 9, 10, 7, 8],
-      remedy: "If the program promises nothing about power loss, kill only its process: faults: ['kill'].",
+      remedy: expect.stringContaining("mayLose: '1s'") as string,
     });
   },
 );
@@ -129,11 +129,7 @@ it.each([
     'a, since set("k", "a") was acknowledged',
     'A later write may have destroyed the value: set("k", "b") fails: ENOSPC',
   ],
-  [
-    5,
-    'a, since set("k", "a") was acknowledged 5 s before a power loss',
-    'If the store syncs only periodically',
-  ],
+  [5, 'a, since set("k", "a") was acknowledged 5 s before a power loss', 'The store never syncs'],
 ])(
   'blames a failed rewrite for a lost value, unless a power loss after %i s explains it',
   (seconds, expected, remedy) => {

@@ -22,7 +22,6 @@ import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
-import { recordFinding } from '../recovery/recovery-findings.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 import { ExpiryProbe } from '../recovery/expiry-probe.ts';
@@ -50,9 +49,6 @@ export const CONFIRMED_IS_KEPT = 'confirmed-is-kept';
 /** The system has declared that a crash may take its latest writes. */
 export const WITHIN_MAY_LOSE = defineExcuse({ effect: 'exempt', cause: 'within mayLose' });
 
-/** A store that never syncs promises nothing for the data that the kernel has not yet written back. */
-export const NEVER_SYNCS = defineExcuse({ effect: 'exempt', cause: 'in a store that never syncs' });
-
 /** A write operation and the value that it stores. */
 interface Write {
   readonly operation: Operation;
@@ -69,7 +65,7 @@ function wasRead(reading: Operation): boolean {
 
 /**
  * Durability: every acknowledged write is still there at the end, unless it was overwritten. Assumes that all target
- * nodes share one store without expiry. If no program has synced a file, a power loss may take the writes of the last 30 s.
+ * nodes share one store without expiry.
  *
  * ```ts
  * properties: [confirmedIsKept({ write: 'set', read: 'get' })],
@@ -110,11 +106,11 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       const writes = new Map<string, Write[]>();
       const unanswered = new Map<Operation, string | undefined>();
       const window = new LossWindow(view, mayLose);
-      /** The age of the oldest write whose loss the window has excused. */
-      let oldestLoss = -1;
 
       /** The first failure of each final read that has not succeeded since, by node and key. */
       const failed = new Map<string, Outstanding & { readonly subject: Operation }>();
+      /** The entries of `failed` whose repeated write is missing too, so that the store hides its data, and has not lost them. */
+      const hidden = new Set<string>();
       const wait = new RecoveryWait(view, report, {
         id: CONFIRMED_IS_KEPT,
         quiet,
@@ -125,22 +121,6 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         for (const { subject } of failed.values()) report.probe?.(subject.node, subject.request);
       };
 
-      /** Counts a lost write that the store may lose. That is a warning unless the user has allowed it. */
-      const warnOf = ({ operation, acknowledged }: Acknowledged): void => {
-        const excuse = window.excuseOf({ ...operation, acknowledged });
-        report.excuse?.(CONFIRMED_IS_KEPT, mayLose === null ? NEVER_SYNCS : WITHIN_MAY_LOSE);
-        if (mayLose !== null || excuse === null || excuse.age <= oldestLoss) return;
-        oldestLoss = excuse.age;
-        const text = `${CONFIRMED_IS_KEPT} tolerated the loss of a write from ${excuse.when}, because the store never syncs`;
-        const remedy =
-          "To fail such runs, give it mayLose: '0s'. To accept them, give it the time that may be lost.";
-        recordFinding(view, {
-          kind: 'tolerated-loss',
-          subjects: [],
-          text,
-          remedy,
-        });
-      };
       const checkKey = (
         reading: Operation,
         all: readonly Write[],
@@ -151,7 +131,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             each.acknowledged !== null && each.operation.responseEvent < reading.requestEvent,
         );
         const required = acknowledgedWrites.filter(
-          ({ operation, acknowledged }) => window.excuseOf({ ...operation, acknowledged }) === null,
+          ({ operation, acknowledged }) => !window.mayLose({ ...operation, acknowledged }),
         );
         const isRead = wasRead(reading);
         const words = wordsOf(reading);
@@ -170,8 +150,8 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         if (mayHaveExpired && (earlier === undefined || required.length === 0)) return null;
         const lost = lostAmong(required);
         if (lost === undefined) {
-          const tolerated = isRead ? lostAmong(acknowledgedWrites) : undefined;
-          if (tolerated !== undefined) warnOf(tolerated);
+          if (isRead && lostAmong(acknowledgedWrites) !== undefined)
+            report.excuse?.(CONFIRMED_IS_KEPT, WITHIN_MAY_LOSE);
           return null;
         }
         const failedLater = found.length === 0 ? failedWriteAfter(lost, all, reading) : [];
@@ -206,15 +186,21 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const name = `${reading.node} ${key}`;
         const earlier = failed.get(name);
         const [violation] = keys.flatMap((all) => checkKey(reading, all, earlier) ?? []);
+        // Another property may have repeated the write since, which does not bring the lost one back.
+        const repeated = keys
+          .flat()
+          .filter(
+            ({ operation }) =>
+              earlier?.needsExpiry === true && operation.requestEvent > earlier.subject.requestEvent,
+          );
         if (violation === undefined) {
-          // Another property may have repeated the write since, which does not bring the lost one back.
-          const isRewritten =
-            earlier?.needsExpiry === true &&
-            keys.flat().some(({ operation }) => operation.requestEvent > earlier.subject.requestEvent);
-          if (!isRewritten) failed.delete(name);
+          if (repeated.length === 0 || hidden.has(name)) failed.delete(name);
           return;
         }
         const needsExpiry = wasRead(reading);
+        const isOld = ({ acknowledged }: Write): boolean =>
+          (acknowledged?.now ?? Infinity) <= reading.requestedAt - DEFAULT_TIMEOUT;
+        if (needsExpiry && repeated.some(isOld)) hidden.add(name);
         if (earlier === undefined || (needsExpiry && earlier.needsExpiry !== true))
           failed.set(name, {
             subject: reading,

@@ -29,7 +29,6 @@ import { QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
-import { WHILE_SILENT, isBehindSilence } from '../silent-connections.ts';
 
 /** Options of {@link converges}. */
 export interface ConvergesOptions extends QuietOptions {
@@ -211,11 +210,7 @@ function sameResponsesMonitor(
     onEnd() {
       for (const [first] of [...finalReads.values()].filter(isUnread))
         if (first !== undefined)
-          report.excuse?.(
-            ID,
-            isBehindSilence(view, first.node) ? WHILE_SILENT : UNREADABLE,
-            `at ${view.name(first.node)}, ${formatOperation(first)}`,
-          );
+          report.excuse?.(ID, UNREADABLE, `at ${view.name(first.node)}, ${formatOperation(first)}`);
     },
     overtime: (end) => wait.overtime(end),
   };

@@ -39,13 +39,9 @@ function loseWrite(history: History, options: Partial<ConfirmedIsKeptOptions> = 
 }
 
 describe('a store that never syncs', () => {
-  it('may lose a young write in a power loss, with a warning that gives its age', () => {
-    expect(loseWrite(powerLossAt(29))).toEqual({
-      violation: null,
-      warnings: [
-        'confirmed-is-kept tolerated the loss of a write from 29 s before a power loss, because the store never syncs',
-      ],
-    });
+  it('fails for a young write, with the fix and the option that accepts the loss', () => {
+    expect(loseWrite(powerLossAt(29)).violation?.remedy).toMatch(/never syncs\. Sync .* mayLose: '30s'/);
+    expect(loseWrite(powerLossAt(29), { mayLose: '30s' }).violation).toBeNull();
   });
 
   it('must keep a write that the kernel has written back', () => {
@@ -61,10 +57,6 @@ describe('a store that never syncs', () => {
     expect(
       loseWrite((world) => powerLossAt(40)(world.emit('onFault', slow, false))).violation,
     ).not.toBeNull();
-  });
-
-  it('may lose any write in a run that names no disk model', () => {
-    expect(loseWrite(powerLossAt(40, { kind: 'lost' })).violation).toBeNull();
   });
 
   it('must keep a young write if only its process ends', () => {

@@ -17,21 +17,11 @@ const DISK_FAULTS: ReadonlySet<Fault['kind']> = new Set(['diskSlow', 'diskFull',
 
 const KILL_HINT = "faults: ['kill']";
 
-/** The time for which a node has been unable to save its data. */
-interface Stalls {
-  /** The time in pauses, during which the kernel writes nothing back. */
-  readonly paused: Micros;
-  /** The time in which no new sync could complete. It includes the pauses. */
-  readonly blocked: Micros;
-}
-
-const NO_STALLS: Stalls = { paused: 0, blocked: 0 };
-
 /** A moment of a run. */
 export interface Moment {
   readonly now: Micros;
-  /** The stalls so far, by the name of the node. */
-  readonly stalls: ReadonlyMap<string, Stalls>;
+  /** The time so far in which no new sync could complete, by the name of the node. */
+  readonly stalls: ReadonlyMap<string, Micros>;
   /** The event in which the last completed sync began, or -1. */
   readonly syncedFrom: number;
 }
@@ -47,8 +37,6 @@ interface Interruption extends Moment {
   readonly kind: 'exit' | 'power loss';
   readonly node: string;
   readonly event: number;
-  /** The age up to which it may take an acknowledged write, or null if it may take none. */
-  readonly window: Micros | null;
 }
 
 /** What a report says about a lost write. */
@@ -61,7 +49,7 @@ export interface LossDescription {
 
 /**
  * Decides which acknowledged writes a store may lose. With a stated window, those are the writes just before any
- * interruption. Without one, a store that has never synced may lose in a power loss what the kernel has not yet written.
+ * interruption. Without one, it may lose none.
  */
 export class LossWindow implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
@@ -77,8 +65,6 @@ export class LossWindow implements Monitor<ProcessTypes> {
   private readonly syncBegan = new Map<NodeIndex, number>();
   private last: Moment = { now: 0, stalls: new Map(), syncedFrom: -1 };
   private hasSynced = false;
-  /** False once a power loss shows that the run names no disk model. Its stored verdict and texts must not change. */
-  private hasDiskModel = true;
 
   constructor(view: WorldView<ProcessTypes>, stated: Micros | null) {
     this.view = view;
@@ -91,13 +77,8 @@ export class LossWindow implements Monitor<ProcessTypes> {
     const elapsed = view.now - last.now;
     const syncing = Array.from(this.syncing.keys(), (node) => view.name(node));
     const stalls = new Map(last.stalls);
-    for (const node of new Set([...this.paused, ...this.diskFaults.values(), ...syncing])) {
-      const { paused, blocked } = stalls.get(node) ?? NO_STALLS;
-      stalls.set(node, {
-        paused: paused + (this.paused.has(node) ? elapsed : 0),
-        blocked: blocked + elapsed,
-      });
-    }
+    for (const node of new Set([...this.paused, ...this.diskFaults.values(), ...syncing]))
+      stalls.set(node, (stalls.get(node) ?? 0) + elapsed);
     return (this.last = { ...last, now: view.now, stalls });
   }
 
@@ -117,7 +98,7 @@ export class LossWindow implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, observed: unknown): void {
     const note = observed as SyncNote | LostNote | null;
     if (runsAfter(note) === false) this.interrupt(node);
-    else if (note?.kind === 'lost') this.recordLoss(node, note);
+    else if (note?.kind === 'lost') this.recordLoss(node);
     else if (note?.kind === 'fsync' || note?.kind === 'fsync-done' || note?.kind === 'fsync-failed') {
       this.mark();
       this.hasSynced = true;
@@ -130,31 +111,20 @@ export class LossWindow implements Monitor<ProcessTypes> {
     }
   }
 
-  /** Describes why a write may be lost, as in `400 ms before a power loss`, with that age. Null if it must be kept. */
-  excuseOf(write: AcknowledgedWrite): { readonly age: Micros; readonly when: string } | null {
-    const stall = this.stated === null ? 'paused' : 'blocked';
-    const excusing = this.after(write).filter((each) => {
-      const workingTime = ({ now, stalls }: Moment): Micros => now - (stalls.get(each.node)?.[stall] ?? 0);
-      const age = workingTime(each) - workingTime(write.acknowledged);
-      return each.window !== null && age <= each.window * (1 + TOLERANCE);
+  /** Whether the stated window allows the loss of a write. */
+  mayLose(write: AcknowledgedWrite): boolean {
+    const { stated } = this;
+    if (stated === null) return false;
+    return this.after(write).some((each) => {
+      const workingTime = ({ now, stalls }: Moment): Micros => now - (stalls.get(each.node) ?? 0);
+      return workingTime(each) - workingTime(write.acknowledged) <= stated * (1 + TOLERANCE);
     });
-    const found = excusing.find(({ kind }) => kind === 'power loss') ?? excusing[0];
-    return found === undefined ? null : { age: ageAt(found, write), when: formatAge(found, write) };
   }
 
   /** Describes the loss of a write that must be kept. */
   describe(write: AcknowledgedWrite): LossDescription {
     const later = this.after(write);
     const loss = later.find(({ kind }) => kind === 'power loss');
-    if (!this.hasDiskModel) {
-      const remedy = `If the program promises nothing about power loss, kill only its process: ${KILL_HINT}.`;
-      return {
-        when: '',
-        ...(this.interruptions.some(({ kind, window }) => kind === 'power loss' && window === null) && {
-          remedy,
-        }),
-      };
-    }
     const first = loss ?? later[0];
     if (first === undefined) return { when: '' };
     const age = ageAt(first, write);
@@ -164,6 +134,11 @@ export class LossWindow implements Monitor<ProcessTypes> {
       return { when: '', ...(age <= WRITTEN_BACK && { remedy }) };
     }
     const when = ` ${formatAge(loss, write)}`;
+    if (age <= WRITTEN_BACK && !this.hasSynced)
+      return {
+        when,
+        remedy: `The store never syncs. Sync each write before its response, or state what a power loss may take, as with mayLose: '${WRITTEN_BACK / SECOND}s'.`,
+      };
     if (age <= WRITTEN_BACK && write.acknowledged.syncedFrom >= write.requestEvent)
       return {
         when,
@@ -200,23 +175,18 @@ export class LossWindow implements Monitor<ProcessTypes> {
       kind: 'exit',
       node: this.view.name(node),
       event: this.view.events,
-      window: this.stated,
     });
     return moment;
   }
 
   /** The note comes when the machine boots again. */
-  private recordLoss(node: NodeIndex, note: LostNote): void {
-    this.hasDiskModel = 'fileSystems' in note;
-    const unsynced = this.hasDiskModel ? WRITTEN_BACK : Infinity;
-    const window = this.stated ?? (this.hasSynced ? null : unsynced);
+  private recordLoss(node: NodeIndex): void {
     const moment = this.stoppedAt.get(node) ?? this.mark();
     this.interruptions.push({
       ...moment,
       kind: 'power loss',
       node: this.view.name(node),
       event: this.view.events,
-      window,
     });
   }
 }

@@ -1,11 +1,5 @@
 import { formatCount } from '../../../../sim/format/text/number-format.ts';
-import type {
-  ProcessTypes,
-  PropertyWithWorkload,
-  WorldView,
-  Micros,
-  ViolationDetail,
-} from '../../../../sim/index.ts';
+import type { ProcessTypes, PropertyWithWorkload, WorldView, Micros } from '../../../../sim/index.ts';
 import { expectKnown } from '../../../../sim/primitives/values/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { growingConnections } from '../connection-growth.ts';
@@ -34,7 +28,7 @@ const CONNECTION = 'no-leaked-connection';
  * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
  * and every connection is back in its pool. A pool without waiting callers may keep one connection checked out, as a
  * listener or an advisory lock needs. Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
- * Whatever has opened them, connections whose number grows from one quiet period to the next are a warning.
+ * Whatever has opened them, connections whose number grows from one quiet period to the next make the result incomplete.
  *
  * ```ts
  * properties: [noLeaks()],
@@ -103,7 +97,7 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
             (each) => sessionsOf(each)?.phases.has('transaction') === true,
           );
           check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
-          // Connections that grow in number are a warning, and earn no tick.
+          // Connections that grow in number earn no tick.
           const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
           const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
           check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
@@ -112,18 +106,6 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
       };
     },
   };
-}
-
-/** Returns the leaks that show at this moment, without a quiet period or a wait, each with the id of its property. */
-export function evidentLeaks(view: View): readonly (readonly [id: string, leak: ViolationDetail])[] {
-  const { length, label } = new QuietPeriod('noLeaks');
-  const idle = idleSessions(view, length);
-  const describe = (id: string, leaks: readonly Leak[]) =>
-    leaks.filter(({ isOverdue }) => isOverdue).map((leak) => [id, leak.violation(label)] as const);
-  return [
-    ...describe(TRANSACTION, leakedTransactions(view, idle)),
-    ...describe(CONNECTION, leakedConnections(view, unusedAmong(view, idle), new Set())),
-  ];
 }
 
 function idleSessions(view: View, minAge: Micros): readonly OpenSession[] {

@@ -65,7 +65,7 @@ describe('confirmedIsKept', () => {
     ['unsynced-name', 'kill', 'passes'],
     ['unsynced-name', 'crash', 'An acknowledged write is lost.'],
     ['reorders', 'kill', 'passes'],
-    ['fragile', 'crash', 'A program can never start again.'],
+    ['unsynced', 'crash', 'An acknowledged write is lost.'],
   ] as const)(
     'on the test store "%s" under %s faults gives the verdict "%s"',
     async (way, fault, verdict) => {
@@ -74,12 +74,16 @@ describe('confirmedIsKept', () => {
     },
   );
 
-  it('tolerates writes that are lost in a power loss if the program never syncs a file', async () => {
-    const properties = [confirmedIsKept(calls)];
-    expect(await verdictOf({ nodes: { app: store('unsynced') }, faults: ['crash'], properties })).toBe(
-      'passes',
-    );
-  });
+  it.each([
+    ['unsynced', 'passes'],
+    ['fragile', 'A program can never start again.'],
+  ])(
+    'with mayLose, on the test store "%s", which never syncs, gives the verdict "%s"',
+    async (way, verdict) => {
+      const properties = [confirmedIsKept({ ...calls, mayLose: '30s' })];
+      expect(await verdictOf({ nodes: { app: store(way) }, faults: ['crash'], properties })).toBe(verdict);
+    },
+  );
 
   it.each([
     ['synced', 'passes'],

@@ -205,6 +205,7 @@ describe('an HTTP handler', () => {
       ...parts,
       duration: 20 * SECOND,
       properties: [always('true', () => true)],
+      defaultProperties: false,
     });
     expect(warnings.includes('unended-outage')).toBe(isOutage);
   });

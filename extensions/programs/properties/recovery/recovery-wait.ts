@@ -13,7 +13,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import type { QuietPeriod } from '../ready-made/timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
-import { AFTER_SILENCE, silenceBehind } from '../silent-connections.ts';
+import { AFTER_SILENCE, asSilentOutage, silenceBehind } from '../silent-connections.ts';
 import { ClockJumps, DeadlineSearch } from './clock-jumps.ts';
 import type { Pending } from './clock-jumps.ts';
 import { AwaitedExpiries, REACTION_TIME, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
@@ -52,6 +52,8 @@ export interface Outstanding {
   readonly needsExpiry?: boolean;
   /** Whether a jump of the clocks would hide it, as it would end a hanging call by some timeout. Default: false. */
   readonly forbidsJump?: boolean;
+  /** Whether requests that were sent after the recovery stay unserved, which a silent connection does not excuse. Default: false. */
+  readonly isOutage?: boolean;
   /** Set if nothing but the clock can change it: the time in which it shows whether a jump has done so. */
   readonly repeatsEvery?: Micros;
   /** Set if a correct system may stay like this. It then replaces the violation at the end of the wait. */
@@ -184,7 +186,9 @@ export class RecoveryWait {
     const { id, quiet } = this.property;
     const outstanding = this.property.outstanding();
     const hasDeadline = view.latestEnd === undefined || quiet?.isStated === true;
-    const silence = outstanding && silenceBehind(view, () => outstanding.violation(this.waited));
+    // Without further requests, nothing shows that an outage lasts.
+    const isOutage = outstanding?.isOutage === true && view.latestEnd !== undefined;
+    const silence = outstanding && silenceBehind(view, () => outstanding.violation(this.waited), isOutage);
     this.checkAt = Infinity;
     this.awaitsSilence = false;
     this.hasSetAside = false;
@@ -196,9 +200,14 @@ export class RecoveryWait {
     } else if (silence !== null && outstanding.needsExpiry === true) {
       // Silence explains a missing response well, but missing data in a response only in some systems.
       report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);
-    } else if (silence === 'pending' && !hasDeadline) {
+    } else if (silence === 'pending' && (isOutage || !hasDeadline)) {
       this.awaitsSilence = true;
-      this.schedule(view.now + MIN_RETRY_INTERVAL);
+      if (isOutage) outstanding.retry?.();
+      this.schedule(view.now + (isOutage ? DEFAULT_TIMEOUT : MIN_RETRY_INTERVAL));
+    } else if (silence !== null && isOutage) {
+      this.violate(outstanding, asSilentOutage(view, outstanding.violation(this.waited)));
+    } else if (silence !== null && outstanding.isOutage === true) {
+      report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);
     } else if (silence !== null) {
       // The violation is discarded, and takes the property's tick with it.
       this.violate(outstanding, outstanding.violation(this.waited));

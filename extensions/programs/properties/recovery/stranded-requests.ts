@@ -23,8 +23,10 @@ const MIN_WAIT = SECOND;
 
 /** A request has waited for a later one, as a long poll does, and nothing shows that a fault is the cause. */
 export const MAY_BE_INTENDED = defineExcuse({
-  effect: 'exempt',
+  effect: 'undecided',
   cause: 'for a request that may wait for a later one even without faults',
+  remedy:
+    "A wake-up may have been lost. If the wait is meant, declare its function, or its method and URL: answersInTheEnd({ mayWait: ['acquire'] }).",
 });
 
 /**
@@ -78,7 +80,7 @@ export class StrandedRequests {
 
   /** Gives the verdict on a request that has got its response. */
   afterResponse(operation: Operation): void {
-    const { view, report } = this;
+    const { report } = this;
     const stranding = this.stranded.get(operation);
     this.stranded.delete(operation);
     if (stranding === undefined || !isFromProgram(operation)) return;
@@ -89,13 +91,6 @@ export class StrandedRequests {
       return;
     }
     report.excuse?.(ANSWERS_IN_THE_END, MAY_BE_INTENDED, seen);
-    recordFinding(view, {
-      kind: 'stranded-request',
-      key: kind,
-      subjects: [],
-      text: `a wake-up may have been lost: ${seen}`,
-      remedy: declarationHint(kind),
-    });
   }
 
   /** Warns of a declared wait that has never ended, if its kind does not wait without faults. The declaration may hide a bug. */

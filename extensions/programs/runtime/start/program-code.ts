@@ -8,6 +8,8 @@ import { packageRootOf } from '../modules/project-layout.ts';
 import { pathOf } from '../program-options.ts';
 import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
+import { doubt } from '../../../../sim/checks/property/obligations.ts';
+import { recordObligation } from '../../properties/audit/node-obligations.ts';
 import { withSkippedSteps } from './skipped-steps.ts';
 import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 import { smallFile } from '../../../../platform/secrets/env-files.ts';
@@ -90,6 +92,7 @@ async function loadVersions(
 
   await guardUnexported();
   const released = (await earlier?.program(path)) ?? null;
+  if (released === null && earlier !== undefined && next === undefined) return withoutRelease(current(entry));
   if (released === null)
     return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
   const old = isCommand(entry, folder)
@@ -110,4 +113,19 @@ async function loadVersions(
  */
 function counterpartOf(folder: string, file: string, otherFile: string): string {
   return resolve(packageRootOf(dirname(otherFile)), relative(packageRootOf(dirname(file)), folder));
+}
+
+/** Marks code whose earlier release was not found, so that its upgrade is not tested. */
+function withoutRelease(code: Code): Code {
+  const remedy =
+    "If it has moved, name both files: program('./old.ts', { next: './new.ts' }). If it is new, list the other nodes in the system's deployment.";
+  return {
+    ...code,
+    start() {
+      recordObligation((node) =>
+        doubt(`the upgrade of ${node}`, 'because the earlier release lacks its program', remedy),
+      );
+      return code.start();
+    },
+  };
 }

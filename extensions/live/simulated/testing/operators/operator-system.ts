@@ -60,6 +60,7 @@ export function operatorSystem(role: Role): DefinedSystem {
   });
   const files = { 'ca.pem': AUTHORITY, ...Object.fromEntries(identities) };
   const system = defineSystem({
+    defaultProperties: false,
     nodes: {
       ...Object.fromEntries(MACHINES.map((name) => [name, program(`./machine/${role}.ts`, { files })])),
       [OPERATOR]: program('./main.ts', { env: { ROLE: role } }),

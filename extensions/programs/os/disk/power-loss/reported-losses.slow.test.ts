@@ -22,6 +22,7 @@ export default defineSystem({
   nodes: { a: program('./member.mjs') },
   requests: { a: [{ call: 'nextTerm' }] },
   faults: ['crash'],
+  defaultProperties: false,
   properties: [always('terms differ', ({ responses }) => new Set(terms(responses)).size === terms(responses).length)],
 });`;
 

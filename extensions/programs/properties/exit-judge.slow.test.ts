@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { SECOND, defineSystem } from '../../../sim/index.ts';
+import type { Fault } from '../../../sim/index.ts';
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
+import { DISK_FAILED } from './exit-judge.ts';
+
+/** Runs a worker that does something 6 s after its first start, and keeps running otherwise. */
+function workerThat(action: string, options: ProgramOptions = {}, ...faults: readonly Fault[]) {
+  const app = programWith(
+    `import fs from 'node:fs';
+    if (!fs.existsSync('started')) setTimeout(() => { ${action} }, 6000);
+    fs.writeFileSync('started', '');
+    setInterval(() => {}, 1000);`,
+    options,
+  );
+  return observedRun(defineSystem({ nodes: { app }, duration: 20 * SECOND }), {
+    faults: faults.map((fault) => ({ at: 5 * SECOND, fault })),
+  });
+}
+
+const handling = (handler: string): string =>
+  `process.on('uncaughtException', (error) => { ${handler} }); throw new Error('broken');`;
+const GIVING_UP = "console.error('the database is gone'); process.exit(3);";
+const PAUSE = { kind: 'pause', node: 'app', for: SECOND / 2 } as const;
+
+it.each<[string, string, ProgramOptions, string | undefined]>([
+  ['a handler that exits', handling('process.exit(1)'), {}, 'broken'],
+  ['a handler that exits after a while', handling('setTimeout(() => process.exit(1), 3000)'), {}, 'broken'],
+  ['a handler that continues', handling('console.error(error)'), {}, undefined],
+  ['a handler whose error is declared', handling('process.exit(1)'), { tolerate: ['broken'] }, undefined],
+  ['a handler whose line is declared', handling(GIVING_UP), { tolerate: ['is gone'] }, undefined],
+  ['an exit after a logged error', GIVING_UP, {}, 'A program exits with an error: the database is gone'],
+  ['an exit whose error is declared', GIVING_UP, { tolerate: ['is gone'] }, undefined],
+  ['a silent exit', 'process.exit(3)', {}, 'A program exits with an error: exit code 3'],
+  ['an exit whose code is declared', 'process.exit(3)', { tolerate: ['exit code 3'] }, undefined],
+  ['an exit with the code 0', 'process.exit(0)', {}, undefined],
+])('without a fault, judges %s', async (_name, action, options, message) => {
+  expect((await workerThat(action, options)).violation?.message).toBe(message);
+});
+
+it('a fault that a program could outlast does not excuse its exit', async () => {
+  expect((await workerThat(GIVING_UP, {}, PAUSE)).violation?.remedy).toContain('tolerate');
+});
+
+const FULL_DISK = { kind: 'diskFull', node: 'app', for: 5 * SECOND } as const;
+const saving = (onError: string): string =>
+  `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch (error) { ${onError}; process.exit(1); }`;
+
+testExcuse(DISK_FAILED, {
+  alone: () => workerThat(saving('console.error(error)'), {}, FULL_DISK),
+  withBug: () => workerThat(saving("console.error(new TypeError('no handler'))"), {}, FULL_DISK),
+});
