@@ -78,9 +78,10 @@ function findRetriedProposal<M extends MachineTypes>(
 
 function entryFor<M extends MachineTypes>(request: ClientProposal<M>, term: Term): Entry<M> {
   if (request.kind === 'open-session') return { kind: 'open-session', term };
-  const { session, sequence, command, version } = request;
-  if (version !== undefined) return { kind: 'command', term, session, sequence, command, version };
-  return { kind: 'command', term, session, sequence, command };
+  const { session, sequence, command, version, logsSuccess } = request;
+  const plain = { kind: 'command', term, session, sequence, command } as const;
+  const versioned = version === undefined ? plain : { ...plain, version };
+  return logsSuccess === undefined ? versioned : { ...versioned, logsSuccess };
 }
 
 /**

@@ -65,7 +65,7 @@ export interface MachineHost<M extends MachineTypes> {
 export interface HostPort<M extends MachineTypes> {
   raft(): RaftState<Batched<M>>;
   readonly fetch: Fetch;
-  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'differs' | 'failures'>;
+  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'differs' | 'failures' | 'compareUnconfirmed'>;
   send(to: NodeIndex, offer: SnapshotOffer<M>): void;
   isConnected(peer: NodeIndex): boolean;
   /** Queues a snapshot offer as an input for Raft. */

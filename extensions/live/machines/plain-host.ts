@@ -63,9 +63,9 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     this.machine = {
       initial: machine.initial,
       apply: neverApplied,
-      applyOrPause: (state, { command, term, version = 0 }, key) => {
+      applyOrPause: (state, { command, term, version = 0, logsSuccess }, key) => {
         const batch = this.current?.key === key ? this.current : this.begin(key, state, command);
-        if (!port.outcomes.settle({ key, term, version }, batch.run)) return null;
+        if (!port.outcomes.settle({ key, term, version, logsSuccess }, batch.run)) return null;
         this.current = null;
         return { state: batch.state, result: batch.run.outcomes };
       },

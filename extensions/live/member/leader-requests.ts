@@ -15,7 +15,9 @@ export interface RequestPort<M extends MachineTypes> {
   readonly version: number;
   /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
   isSuspended(): boolean;
-  /** Calls `release` once it is known whether the result of a query that has just been evaluated is final. */
+  /** Returns whether the member, as the leader, logs the success of the commands that it appends now. */
+  logsSuccess(): boolean;
+  /** Calls `release` once it is known whether a result that has just been calculated is final. */
   whenFinal(release: (isFinal: boolean) => void): void;
   /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
@@ -117,9 +119,11 @@ export class LeaderRequests<M extends MachineTypes> {
       onResponse(busy);
       return -1;
     }
-    if (body.kind !== 'read') return this.port.request(body, onResponse);
-    return this.port.request(body, (response) => {
-      this.port.whenFinal((isFinal) => onResponse(isFinal ? response : busy));
+    if (body.kind !== 'read' && body.kind !== 'command') return this.port.request(body, onResponse);
+    const own = body.kind === 'read' ? body : { ...body, logsSuccess: this.port.logsSuccess() };
+    return this.port.request(own, (response) => {
+      if (response.kind === 'refused') onResponse(response);
+      else this.port.whenFinal((isFinal) => onResponse(isFinal ? response : busy));
     });
   }
 

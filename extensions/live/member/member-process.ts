@@ -19,7 +19,7 @@ import type {
 } from '../../../core/raft/index.ts';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../../sim/index.ts';
-import { appendFailures } from '../machines/outcomes/failure-entries.ts';
+import { appendOutcome } from '../machines/outcomes/outcome-entries.ts';
 import { MemberPort } from './member-port.ts';
 import type { BlankMember, MemberState, MemberTypes, PeerContact } from './member-types.ts';
 import { withQuorumTimeout } from './quorum-grace.ts';
@@ -110,7 +110,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
       if (body.kind === 'resume')
         return withRaft(state, this.raft.step(state.raft, { kind: 'timer', timer: APPLY }, now, port));
-      if (body.kind === 'log-failures') return withRaft(state, appendFailures(state.raft, body, now, port));
+      if (body.kind === 'log-outcome') return withRaft(state, appendOutcome(state.raft, body, now, port));
       if (body.kind === 'quorum-timeout') return withRaft(state, withQuorumTimeout(state.raft, body.timeout));
       return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
     }

@@ -169,6 +169,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       keyAfter: (index, state) => this.host.keyAfter(index, state),
       oldestKey: () => this.host.oldestKey(),
       network: this.network,
+      nameOf: (node) => this.names.of(node),
       submit: (request) => this.runtime.submit(request),
       handOver: (target) => this.runtime.submit(this.leadership.transferTo(target)),
       log,
@@ -202,6 +203,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       self: nodeNumber(this.name),
       version,
       isSuspended: () => this.outcomes.suspension !== null,
+      logsSuccess: () => this.end !== null || this.outcomes.expectsFailures,
       whenFinal: (release) => this.outcomes.whenFinal(release),
       leader: () => this.runtime.state?.raft.leader ?? -1,
       request: (body, onResponse) =>
@@ -411,6 +413,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async handOver(): Promise<void> {
     const raft = this.runtime.state?.raft;
     if (raft === undefined || !isLeader(raft)) return;
+    // If one of these commands throws, the next leader would have to wait for this member's return.
+    const last = raft.durable.log.baseIndex + raft.durable.log.length;
+    await this.runtime.when(
+      (now) => !isLeader(now.raft) || now.raft.replica.applied >= last,
+      HANDOVER_MS / 3,
+    );
     await new Promise((resolveResponse) => {
       this.runtime.request(this.leadership.transferTo(null), resolveResponse);
     });

@@ -9,6 +9,11 @@ export interface BatchId {
   readonly version: number;
   /** The term of its log entry, or null if it comes from a journal. */
   readonly term: number | null;
+  /**
+   * Whether its success reaches a client only after a success entry. It is undefined in a journal, and if a leader of
+   * release 0.4.0 has appended it.
+   */
+  readonly logsSuccess?: boolean | undefined;
 }
 
 /** The error of a command that is not run, because it has thrown under another version. */

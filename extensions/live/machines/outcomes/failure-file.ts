@@ -11,6 +11,8 @@ export interface StoredFailures extends Failures {
   readonly incarnation: number;
   /** The key of the first batch whose outcome in this member's state is not the cluster's, if there is one. */
   readonly differsAt?: number | undefined;
+  /** The key before which this member's outcomes are final. Release 0.4.0 and a recovery omit it. */
+  readonly finalBefore?: number;
 }
 
 /** Keeps a member's {@link Failures} across restarts. */

@@ -1,9 +1,11 @@
 /** How far a leader has come, which it adds to each append. Release 0.4.0 omits and ignores it. */
 export type Progress = readonly [
-  /** The key of the first batch that it has not applied. */
+  /** The key of the first batch that it has not applied, or whose outcome is not final. */
   next: number,
-  /** The index of its last committed failure entry, or 0. */
+  /** The index of its last committed failure entry, or of its last discarded entry if that is later. */
   failureEntry: number,
+  /** The key from which each failure has a failure entry. */
+  loggedFrom: number,
 ];
 
 /**
@@ -11,6 +13,8 @@ export type Progress = readonly [
  * another version of the service could apply a command that then fails in the cluster.
  */
 export class LeaderProgress {
+  /** The key before which a batch may have failed without a failure entry, as the latest leader says. */
+  loggedFrom = Infinity;
   private term = 0;
   /** The key before which the follower has the leader's outcomes. */
   private known = 0;
@@ -20,7 +24,7 @@ export class LeaderProgress {
   private oldest: Progress | null = null;
   private latest: Progress | null = null;
 
-  onAppend(term: number, progress: Progress = [Infinity, 0]): void {
+  onAppend(term: number, progress: Progress = [Infinity, 0, Infinity]): void {
     if (term < this.term) return;
     if (term > this.term) {
       this.term = term;
@@ -30,6 +34,7 @@ export class LeaderProgress {
     }
     this.oldest ??= progress;
     this.latest = progress;
+    this.loggedFrom = progress[2];
   }
 
   /** Lets the follower try a batch, because the leader cannot tell its outcome alone. */
@@ -37,13 +42,18 @@ export class LeaderProgress {
     this.requested = key;
   }
 
-  /** Returns whether a follower with this commit index may run a batch. */
-  allows(key: number, commit: number): boolean {
+  hasRequested(key: number): boolean {
+    return key === this.requested;
+  }
+
+  /** Returns the key before which a follower with this term and commit index has the leader's outcomes. */
+  knownBefore(term: number, commit: number): number {
+    if (term !== this.term) return 0;
     for (const progress of [this.oldest, this.latest]) {
       if (progress === null || progress[1] > commit) continue;
       this.known = Math.max(this.known, progress[0]);
       this.oldest = null;
     }
-    return key < this.known || key === this.requested;
+    return this.known;
   }
 }

@@ -1,13 +1,13 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { BatchRun } from './batch-run.ts';
 import { OutcomeCheck } from './outcome-check.ts';
 
 /** A member that was recovered in term 1 from a log which ends at 3. Its no-op of term 2 follows. */
-function stateOf(kind: 'leader' | 'follower', applied: number) {
+function stateOf(kind: 'leader' | 'follower', applied: number, term = 2) {
   const entries = [1, 1, 1, 2].map((term) => ({ kind: 'noop', term }));
   const log = { baseIndex: 0, baseTerm: 0, entries, length: entries.length };
-  const durable = { incarnation: 1, term: 2, log, snapshot: { index: 0 } };
-  return { role: { kind }, leader: 0, commit: 4, durable, replica: { applied } };
+  const durable = { incarnation: 1, term, log, snapshot: { index: 0 } };
+  return { role: { kind, transfer: null }, leader: 0, commit: 4, durable, replica: { applied } };
 }
 
 /** Lets that member lead until it has applied an index. Its record has failures at 3, and at 5, which the log has lost. */
@@ -19,6 +19,7 @@ async function afterLeading(applied: number) {
     keyAfter: (index) => index + 1,
     oldestKey: () => 1,
     network: { heard: () => [], notify() {} },
+    nameOf: String,
     submit() {},
     handOver() {},
     log() {},
@@ -27,19 +28,19 @@ async function afterLeading(applied: number) {
   for (const key of [3, 5]) check.failures.record.add(key, [0]);
   check.onDurable(raft);
   await check.failures.close();
-  raft = stateOf('follower', applied);
+  raft = stateOf('follower', applied, 3);
   return check;
 }
 
 it("a recovered member applies a later leader's command that has the place of a lost, failed one", async () => {
   const check = await afterLeading(4);
-  check.leader.onAppend(3, [6, 0]);
+  check.leader.onAppend(3, [6, 0, 0]);
   const run = new BatchRun(
     ['write'],
     (value) => ({ value }),
     () => {},
   );
-  expect(check.settle({ key: 5, version: 0, term: 3 }, run)).toBe(true);
+  expect(check.settle({ key: 5, version: 0, term: 3, logsSuccess: false }, run)).toBe(true);
   expect(run.outcomes).toEqual([{ value: 'write' }]);
 });
 
@@ -49,3 +50,76 @@ it.each([2, 4])(
     expect((await afterLeading(applied)).failures.at(3)).toEqual([0]);
   },
 );
+
+/** Returns the follower 1 of the leader 0, which has committed but not applied entry 4, and the notices that it sends. */
+function follower(kind: 'leader' | 'follower' = 'follower') {
+  const notices: unknown[] = [];
+  const members = [0, 1].map((id) => ({ id, suffrage: 'voter' }));
+  const raft = { ...stateOf(kind, 3), configuration: { members }, fixed: { self: 1 } };
+  const check = new OutcomeCheck({
+    version: 0,
+    raft: () => raft,
+    keyAfter: (index) => index + 1,
+    oldestKey: () => 1,
+    network: { heard: () => [0], notify: (_to, notice) => notices.push(notice) },
+    nameOf: String,
+    submit() {},
+    handOver() {},
+    log() {},
+  });
+  onTestFinished(() => check.close());
+  return { check, notices, raft };
+}
+
+it.each([
+  ['a leader of release 0.4.0', 'follower', undefined, false],
+  ['a leader whose log lacks the failure entry', 'follower', [5, 0, 5], false],
+  ['a leader that has inherited it from release 0.4.0', 'follower', [5, 0, 0], undefined],
+  ['a follower, after its own restart and election', 'leader', null, false],
+] as const)(
+  'an upgraded member without a version learns of a failure from %s',
+  (_, kind, progress, logsSuccess) => {
+    const { check, notices } = follower(kind);
+    if (progress !== null) check.leader.onAppend(2, progress);
+    const batch = { key: 4, version: 0, term: 1, logsSuccess };
+    const run = new BatchRun(
+      ['new'],
+      (value) => ({ value }),
+      () => {},
+    );
+    expect(check.settle(batch, run)).toBe(false);
+    const failures = { from: 4, to: 5, batches: [[4, [0]]] };
+    check.onNotice(0, { ...notices[0], kind: 'failures', version: 0, next: 5, state: 'running', failures });
+    check.settle(batch, run);
+    expect(run.failed).toEqual([0]);
+  },
+);
+
+it('a follower runs no batch before it has the entries that its leader has discarded', () => {
+  const { check: leader, raft } = follower('leader');
+  raft.durable.log = { baseIndex: 9, baseTerm: 2, entries: [], length: 0 };
+  raft.replica.applied = 9;
+  const { check } = follower();
+  check.leader.onAppend(2, leader.progress);
+  const run = new BatchRun(['new'], (value) => ({ value }));
+  expect(check.settle({ key: 4, version: 0, term: 1, logsSuccess: false }, run)).toBe(false);
+  expect(run.outcomes).toEqual([]);
+});
+
+it("a former leader whose unconfirmed command has failed learns that before it takes a leader's snapshot", () => {
+  const { check, notices, raft } = follower('leader');
+  const warning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warning.mockRestore());
+  check.settle(
+    { key: 4, version: 0, term: 2, logsSuccess: true },
+    new BatchRun(['new'], (value) => ({ value })),
+  );
+  raft.replica.applied = 4;
+  const released: boolean[] = [];
+  check.whenFinal((isFinal) => released.push(isFinal));
+  check.compareUnconfirmed(0);
+  expect(notices).toEqual([{ kind: 'get-failures', round: 0, from: 4 }]);
+  const failures = { from: 4, to: 50, batches: [[4, [0]]] };
+  check.onNotice(0, { kind: 'failures', round: 0, version: 0, next: 50, state: 'running', failures });
+  expect({ differs: check.differs, released }).toEqual({ differs: true, released: [false] });
+});

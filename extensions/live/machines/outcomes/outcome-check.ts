@@ -3,30 +3,28 @@ import type { MachineTypes, RaftState } from '../../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../../sim/index.ts';
 import type { HealthNotice } from '../../health/health-notice.ts';
 import type { Resumption } from '../../member/member-types.ts';
-import type { PeerNetwork } from '../../peers/peer-network.ts';
 import { StartError } from '../../start-error.ts';
 import type { BatchId, PausableRun, Settle } from './batch-run.ts';
-import { FailureEntries } from './failure-entries.ts';
-import type { FailureRequest } from './failure-entries.ts';
+import { Consultation } from './consultation.ts';
+import type { ConsultationPort } from './consultation.ts';
 import type { FailedBatch, Failures } from './failure-record.ts';
+import { Finality } from './finality.ts';
+import type { Release } from './finality.ts';
 import { LeaderProgress } from './leader-progress.ts';
 import type { Progress } from './leader-progress.ts';
+import { OutcomeEntries, canAppend } from './outcome-entries.ts';
+import type { OutcomeRequest } from './outcome-entries.ts';
 import { OwnFailures } from './own-failures.ts';
-import { PeerReports } from './peer-reports.ts';
-import type { FailureReport } from './peer-reports.ts';
+import type { FailureReport, PeerReports } from './peer-reports.ts';
 
 /** The services of a member that {@link OutcomeCheck} uses. */
-export interface OutcomePort {
-  /** The member's `machineVersion`, or 0. */
-  readonly version: number;
-  /** Returns Raft's state. During a step, that is the state before it. */
-  raft(): RaftState<MachineTypes>;
+export interface OutcomePort extends ConsultationPort {
   /** Returns the key of the batch that follows a log index, at which the machine has this state. */
   keyAfter(index: number, state: unknown): number;
   /** Returns the key of the oldest batch that may be applied again. */
   oldestKey(): number;
-  readonly network: Pick<PeerNetwork, 'heard' | 'notify'>;
-  submit(request: Resumption | FailureRequest): void;
+  nameOf(node: NodeIndex): string;
+  submit(request: Resumption | OutcomeRequest): void;
   /** Transfers leadership to a voter, or to any one that is not suspended. */
   handOver(target: NodeIndex | null): void;
   log(line: string): void;
@@ -40,20 +38,19 @@ interface Waiting {
   hasChangedState: boolean;
   /** If it waits only for the log, this returns whether that wait is over. It is null if it waits for reports. */
   isReady: (() => boolean) | null;
+  /** Whether nothing more is to be expected of this member, because a command has thrown, or it must not run the batch. */
+  hasTried: boolean;
   hasWarned: boolean;
 }
 
 /** The interval at which a waiting batch is tried again, in milliseconds. A report ends the wait at once. */
 const RETRY_MS = 50;
 
-/** The interval at which new failures are stored, and sent by a leader, and at which a suspended one tries to hand over. */
+/** The interval at which new failures are stored, and at which a leader sends them, logs its successes, or tries to hand over. */
 const TICK_MS = 500;
 
-/**
- * How long a new leader lets its followers try the entries of earlier terms before it decides that one of their commands
- * has failed, in milliseconds. The previous leader may have acknowledged that command.
- */
-const TRIAL_MS = 2_000;
+/** How long after a failure further ones are expected, in milliseconds. */
+const EXPECTATION_MS = 10_000;
 
 /** How long a member waits for the outcome of a newer version's command before it warns, in milliseconds. */
 const WARNING_MS = 3_000;
@@ -70,6 +67,10 @@ const MANUAL = 'docs/real-machines/raft.md#upgrade-your-service';
  * once that is committed. Its followers apply a batch only after it. If a command of an earlier leader throws, or the log
  * has no entry for one that does, a member asks the others what they have settled.
  *
+ * A success normally reaches the client at once, and the log later. So a leader for which an earlier leader's command throws
+ * waits for all voters. While commands fail, that would follow each crash of a leader. Leaders therefore mark their entries
+ * then, and commit a success entry before they respond, so that the next leader can decide alone.
+ *
  * If the cluster's outcome is another than its own, a member is *suspended*: it applies and serves nothing more, but it
  * still stores entries and votes.
  */
@@ -80,14 +81,14 @@ export class OutcomeCheck {
   readonly leader = new LeaderProgress();
   private readonly port: OutcomePort;
   private readonly peers: PeerReports;
-  private readonly entries = new FailureEntries();
+  private readonly consultation: Consultation;
+  private readonly entries = new OutcomeEntries();
+  private readonly finality = new Finality();
   private waiting: Waiting | null = null;
-  /** The results of queries that have seen a part of the batch `key`, in their order. */
-  private held: { readonly key: number; readonly release: (isFinal: boolean) => void }[] = [];
   /** The keys of the first batch that this process has run, and of the one after the last that it has completed. */
   private readonly applied = { from: Infinity, to: 0 };
-  /** The term in which this member has last had to decide an earlier leader's entry, and when it first had to. */
-  private trial = { term: 0, since: 0 };
+  /** When a command has last thrown, or has been skipped. */
+  private failedAt = -Infinity;
   /** The key up to which the record is about durable entries. The only voter applies an entry while it saves it. */
   private durable = 0;
   private snapshotIndex = 0;
@@ -100,8 +101,12 @@ export class OutcomeCheck {
 
   constructor(port: OutcomePort) {
     this.port = port;
-    this.failures = new OwnFailures(() => port.raft().durable.incarnation);
-    this.peers = new PeerReports((to, notice) => port.network.notify(to, notice));
+    this.failures = new OwnFailures(
+      () => port.raft().durable.incarnation,
+      (next) => this.finality.finalBefore(next),
+    );
+    this.consultation = new Consultation(port);
+    this.peers = this.consultation.peers;
   }
 
   /** Whether this member's state has the effect of a command that has failed, or lacks that of one that has not. */
@@ -112,13 +117,20 @@ export class OutcomeCheck {
   /** What this member, as the leader, adds to its appends. */
   get progress(): Progress {
     this.readLog();
-    return [this.next, this.entries.lastIndex];
+    const failureEntry = Math.max(this.entries.lastIndex, this.port.raft().durable.log.baseIndex);
+    return [this.finality.finalBefore(this.next), failureEntry, this.failures.loggedFrom];
+  }
+
+  /** Whether a command has failed recently, so that a leader logs the success of the others. */
+  get expectsFailures(): boolean {
+    return performance.now() - this.failedAt < EXPECTATION_MS;
   }
 
   start(): void {
     const { index, machine } = this.port.raft().durable.snapshot;
     const next = this.port.keyAfter(index, machine);
     this.snapshotIndex = index;
+    if (index > 0) this.finality.onUnconfirmed(Math.min(this.failures.wasFinalBefore, next), next);
     this.failures.skipTo(next);
     this.failures.onRebuilt(Math.min(this.applied.from, next));
     if (this.failures.differsAt !== null) this.onDifference(this.failures.differsAt);
@@ -127,41 +139,53 @@ export class OutcomeCheck {
 
   /** Settles a batch from the log, or one that was fetched from the leader. */
   readonly settle: Settle = (batch, run) => {
-    const { key, version, term } = batch;
+    const { key, version, term, logsSuccess } = batch;
     this.readLog();
     if (this.differs) return false;
     const raft = this.port.raft();
     const logged = this.entries.at(key);
-    const isOwn = isLeader(raft) && term === raft.durable.term && version <= this.port.version;
+    const hasAppended = isLeader(raft) && term === raft.durable.term;
+    const isOwn = hasAppended && version <= this.port.version;
     if (isOwn) this.forgetFrom(key);
     if (!this.mayRun(batch)) return this.wait(key, run, () => this.mayRun(batch));
-    const known = logged ?? (isOwn ? undefined : this.knownFailures(key));
-    const decides = (): boolean => isOwn || this.decides(batch);
-    // Another version could apply a command that has failed, so it first asks which have. A journal names no version.
-    if (known === undefined && (version < this.port.version || term === null) && !decides())
-      return this.wait(key, run, null);
+    const known = logged ?? (isOwn ? undefined : this.knownFailures(batch));
     // Only a machine with a version promises that a command which throws changes nothing.
-    const obstacle = run.continue({ known, skips: version < this.port.version, decides });
+    const skips = version < this.port.version;
+    // Another version could apply a command that has failed without a failure entry, so it first asks which have.
+    const mustAsk = skips || logsSuccess === undefined || key < this.leader.loggedFrom;
+    if (known === undefined && !hasAppended && mustAsk) {
+      // A leader of release 0.4.0 may have reported such a failure, and forgotten it.
+      const abstains = skips && logsSuccess === undefined;
+      if (!this.consultation.mayTry(batch, !abstains && this.leader.hasRequested(key)))
+        return this.wait(key, run, null, abstains);
+    }
+    const decides = (): boolean => isOwn || this.consultation.decides(batch, key < this.entries.statedBefore);
+    const obstacle = run.continue({ known, skips, decides });
+    if (run.failed.length > 0) this.failedAt = performance.now();
     if (obstacle?.kind === 'succeeded') {
       this.failures.record.add(key, known ?? []);
       this.onDifference(key);
       return false;
     }
     if (obstacle !== null) {
-      this.wait(key, run, null);
+      this.wait(key, run, null, true);
       this.onUnexplained(batch, obstacle.error, known);
       return false;
     }
     const { failed } = run;
     if (failed.length > 0 && isLeader(raft) && term !== null) {
       if (logged === undefined && this.failures.at(key) === undefined) {
-        this.port.submit({ kind: 'log-failures', term: raft.durable.term, failed: [key, failed] });
+        this.port.submit({
+          kind: 'log-outcome',
+          term: raft.durable.term,
+          statement: { failed: [key, failed] },
+        });
         return this.wait(key, run, () => this.entries.at(key) !== undefined);
       }
       this.unsent ??= key;
     }
-    if (failed.length > 0 && logged === undefined && key >= this.failures.record.to)
-      this.failures.isStoreDue = true;
+    if (failed.length > 0 && logged === undefined) this.failures.onUnlogged(key);
+    if (logsSuccess === true || term === null) this.finality.onUnconfirmed(key, key + 1);
     this.failures.record.add(key, failed);
     this.applied.to = key + 1;
     this.endWait();
@@ -189,15 +213,20 @@ export class OutcomeCheck {
   };
 
   /**
-   * Calls `release` once it is known whether a client may get the result of a query that has just been evaluated. Calls
-   * are released in their order.
+   * Calls `release` once it is known whether a client may get a result that has just been calculated. Calls are released
+   * in their order.
    */
-  whenFinal(release: (isFinal: boolean) => void): void {
+  whenFinal(release: Release): void {
+    const { next, waiting } = this;
     this.readLog();
     if (this.suspension !== null || this.isInDoubt) release(false);
-    else if (this.waiting?.hasChangedState === true) this.held.push({ key: this.waiting.key, release });
-    else if (this.held.length > 0) this.held.push({ key: this.applied.to - 1, release });
-    else release(true);
+    else this.finality.hold(waiting?.hasChangedState === true ? waiting.key + 1 : next, next, release);
+  }
+
+  /** Asks a leader about the unconfirmed batches of this state, whose failure entries it may have discarded. */
+  compareUnconfirmed(leader: NodeIndex): void {
+    const from = this.finality.finalBefore(this.next);
+    if (from < this.next) this.port.network.notify(leader, { kind: 'get-failures', round: 0, from });
   }
 
   onNotice(from: NodeIndex, notice: HealthNotice): void {
@@ -233,14 +262,12 @@ export class OutcomeCheck {
     // A leader's snapshot has taken the member past the batch.
     if (this.waiting !== null && next > this.waiting.key) {
       this.endWait();
-      this.releaseBefore(Infinity, false);
+      this.finality.dropAll();
     }
-    if (this.held.length > 0) this.releaseBefore(this.applied.to, true);
+    if (durable.snapshot.index !== this.snapshotIndex) this.onSnapshot(raft);
+    this.finality.releaseFinal(next);
+    if (this.finality.isUnconfirmedFrom(this.entries.statedBefore, next)) this.logSuccesses();
     this.resumeIfReady();
-    if (durable.snapshot.index === this.snapshotIndex) return;
-    this.snapshotIndex = durable.snapshot.index;
-    record.trim(this.port.oldestKey());
-    this.failures.isStoreDue = true;
   }
 
   /** Returns the failures among the batches that a state has applied, which a backup of that state needs. */
@@ -272,7 +299,29 @@ export class OutcomeCheck {
   }
 
   private readLog(): void {
-    this.entries.read(this.port.raft(), this.compare);
+    const raft = this.port.raft();
+    this.entries.read(raft, this.compare);
+    const known = this.leader.knownBefore(raft.durable.term, raft.commit);
+    if (!this.differs) this.finality.confirm(Math.max(this.entries.settledBefore, known));
+  }
+
+  private onSnapshot(raft: RaftState<MachineTypes>): void {
+    const { index, machine } = raft.durable.snapshot;
+    this.snapshotIndex = index;
+    this.failures.record.trim(this.port.oldestKey());
+    this.failures.isStoreDue = true;
+    if (isLeader(raft)) return;
+    // It may be the leader's, with unconfirmed batches, and with other outcomes than the held results show.
+    this.finality.dropAll();
+    this.finality.onUnconfirmed(this.applied.to, this.port.keyAfter(index, machine));
+    this.readLog();
+  }
+
+  private logSuccesses(): void {
+    const raft = this.port.raft();
+    if (!canAppend(raft) || this.suspension !== null || this.isInDoubt) return;
+    const statement = { succeeded: [this.failures.loggedFrom, this.next] } as const;
+    this.port.submit({ kind: 'log-outcome', term: raft.durable.term, statement });
   }
 
   /** Compares the final outcome of a batch with this member's own, if it has one. */
@@ -288,7 +337,8 @@ export class OutcomeCheck {
     if (term === null || this.entries.at(key) !== undefined) return true;
     if (this.entries.pending.some(([each]) => each === key)) return false;
     const raft = this.port.raft();
-    return isLeader(raft) || this.leader.allows(key, raft.commit);
+    if (isLeader(raft)) return key < this.entries.settledBefore || key >= this.entries.statedBefore;
+    return key < this.leader.knownBefore(raft.durable.term, raft.commit) || this.leader.hasRequested(key);
   }
 
   /** Nobody has settled a new entry. A record that says so is from before a recovery that has lost entries. */
@@ -303,37 +353,23 @@ export class OutcomeCheck {
     this.failures.flush().then(onWritten, onWritten);
   }
 
-  private knownFailures(key: number): readonly number[] | undefined {
-    return this.failures.at(key) ?? this.peers.failuresAt(key, this.port.raft().leader);
-  }
-
-  /** Returns whether this member's own outcome counts for a batch about which it has no report. */
-  private decides({ key, version, term }: BatchId): boolean {
-    if (version > this.port.version) return false;
-    const raft = this.port.raft();
-    const isComplete = (mustTry: boolean): boolean =>
-      this.peers.isComplete(key, raft.durable.term, this.port.network.heard(), mustTry);
-    if (isLeader(raft)) {
-      if (this.trial.term !== raft.durable.term)
-        this.trial = { term: raft.durable.term, since: performance.now() };
-      return (
-        this.port.network.heard().length === 0 || isComplete(performance.now() - this.trial.since < TRIAL_MS)
-      );
-    }
-    const report = this.peers.of(raft.leader);
-    if (report === undefined) return false;
-    // A journal does not say for which version a batch is meant.
-    if (term === null && report.version > this.port.version) return false;
-    // The leader has no record of a batch whose result it has got in a snapshot.
-    return key < report.next && isComplete(false);
+  private knownFailures({ key, term }: BatchId): readonly number[] | undefined {
+    // The failure entry of a batch from a journal may have been discarded.
+    const stated = term !== null && this.entries.covers(key) ? [] : undefined;
+    return this.failures.at(key) ?? stated ?? this.peers.failuresAt(key, this.port.raft().leader);
   }
 
   /** Postpones a batch until `isReady` returns true, or without that, until the other members have reported on it. */
-  private wait(key: number, { hasChangedState }: PausableRun, isReady: Waiting['isReady']): false {
+  private wait(
+    key: number,
+    { hasChangedState }: PausableRun,
+    isReady: Waiting['isReady'],
+    hasTried = false,
+  ): false {
     const before =
       this.waiting?.key === key ? this.waiting : { key, since: performance.now(), hasWarned: false };
-    this.waiting = { ...before, hasChangedState, isReady };
-    if (isReady === null) this.peers.request(key, this.port.raft().durable.term, this.port.network.heard());
+    this.waiting = { ...before, hasChangedState, isReady, hasTried };
+    if (isReady === null) this.consultation.request(key);
     clearTimeout(this.retry);
     const ms = this.suspension === null ? RETRY_MS : TICK_MS;
     this.retry = setTimeout(() => this.port.submit({ kind: 'resume' }), ms).unref();
@@ -356,12 +392,6 @@ export class OutcomeCheck {
     this.suspension = null;
   }
 
-  private releaseBefore(next: number, isFinal: boolean): void {
-    const released = this.held.filter(({ key }) => key < next);
-    this.held = this.held.slice(released.length);
-    for (const { release } of released) release(isFinal);
-  }
-
   /** Suspends the member if the command that has thrown has succeeded before, or only a newer version can tell. */
   private onUnexplained(
     { key, version, term }: BatchId,
@@ -381,9 +411,16 @@ export class OutcomeCheck {
     } else if (needed > this.port.version && (isOverdue || isLeader(raft))) {
       this.suspend(`apply has thrown "${error}" for a command of machineVersion ${needed}`);
     }
-    if (this.suspension === null || waiting.hasWarned || (known === undefined && !isOverdue)) return;
+    if (waiting.hasWarned || (known === undefined && !isOverdue)) return;
+    const missing = this.consultation.missing(key).map((peer) => this.port.nameOf(peer));
+    if (this.suspension === null && (!isLeader(raft) || missing.length === 0)) return;
     waiting.hasWarned = true;
-    this.warn('restart it with a version of the service that can apply that one');
+    if (this.suspension !== null)
+      this.warnOfSuspension('restart it with a version of the service that can apply that one');
+    else
+      this.warn(
+        `apply has thrown "${error}" for a command that an earlier leader with another version of the service may have acknowledged. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}`,
+      );
   }
 
   private onDifference(key: number): void {
@@ -392,13 +429,13 @@ export class OutcomeCheck {
     if (this.suspension === DIFFERENCE) return;
     this.waiting = null;
     this.suspend(DIFFERENCE);
-    this.warn('restart it with a higher machineVersion, and replace it if it stays suspended');
+    this.warnOfSuspension('restart it with a higher machineVersion, and replace it if it stays suspended');
   }
 
   private suspend(reason: string): void {
     if (this.suspension === null) this.notifyLeader();
     this.suspension = reason;
-    this.releaseBefore(Infinity, false);
+    this.finality.dropAll();
   }
 
   private notifyLeader(): void {
@@ -412,6 +449,9 @@ export class OutcomeCheck {
       for (const peer of this.port.network.heard()) this.port.network.notify(peer, report);
       this.unsent = report.failures.to < failures.record.to ? report.failures.to : null;
     }
+    this.readLog();
+    if (this.applied.to > this.entries.statedBefore && this.next > this.entries.statedBefore)
+      this.logSuccesses();
     if (failures.isStoreDue) void failures.flush(this.durable);
     if (this.suspension === null) return;
     if (isLeader(this.port.raft())) this.handOver();
@@ -439,7 +479,7 @@ export class OutcomeCheck {
     const { next, suspension } = this;
     const { record } = this.failures;
     record.advance(next);
-    const isWaiting = this.waiting?.isReady === null;
+    const isWaiting = this.waiting?.hasTried === true;
     return {
       kind: 'failures',
       round,
@@ -450,9 +490,15 @@ export class OutcomeCheck {
     };
   }
 
-  /** Logs the suspension, and also emits it as a warning, because a member need not have a log. */
-  private warn(advice: string): void {
-    const line = `${this.suspension}. This member keeps its log and its vote, but applies no further commands: ${advice} (${MANUAL})`;
+  private warnOfSuspension(advice: string): void {
+    this.warn(
+      `${this.suspension}. This member keeps its log and its vote, but applies no further commands: ${advice}`,
+    );
+  }
+
+  /** Logs a text, and also emits it as a warning, because a member need not have a log. */
+  private warn(text: string): void {
+    const line = `${text} (${MANUAL})`;
     this.port.log(line);
     process.emitWarning(`startMember: ${line}`);
   }

@@ -13,15 +13,32 @@ export class OwnFailures {
   differsAt: number | null = null;
   /** Whether the file lacks something that it should get soon. */
   isStoreDue = false;
+  /** `finalBefore` of the previous process. */
+  wasFinalBefore = 0;
+  /** The key after the last batch in the record whose failures the log may not state. */
+  private unloggedTo = 0;
   private readonly incarnation: () => number;
+  private readonly finalBefore: (next: number) => number;
   private file: FailureFile | null = null;
   /** `differsAt` of the previous process, until it is known whether this one has rebuilt that part of the state. */
   private differedAt: number | null = null;
   /** The end of the range that a snapshot may rely on. No later write covers less. */
   private neededTo = 0;
 
-  constructor(incarnation: () => number) {
+  constructor(incarnation: () => number, finalBefore: (next: number) => number) {
     this.incarnation = incarnation;
+    this.finalBefore = finalBefore;
+  }
+
+  /** The key from which each failure that this member has passed has a failure entry. */
+  get loggedFrom(): number {
+    return Math.max(this.record.from, Math.min(this.unloggedTo, this.record.to));
+  }
+
+  /** Call it before a batch is added whose failures the log does not state. */
+  onUnlogged(key: number): void {
+    this.unloggedTo = Math.max(this.unloggedTo, key + 1);
+    this.isStoreDue ||= key >= this.record.to;
   }
 
   /** Reads the file. `incarnation` is undefined for an empty folder. */
@@ -31,6 +48,8 @@ export class OwnFailures {
     this.record = new FailureRecord(stored);
     this.neededTo = this.record.to;
     this.differedAt = stored?.differsAt ?? null;
+    this.wasFinalBefore = stored?.finalBefore ?? 0;
+    this.unloggedTo = (this.record.batches.at(-1)?.[0] ?? -1) + 1;
   }
 
   /** Call it once, with the key from which this process applies the batches again. */
@@ -65,7 +84,8 @@ export class OwnFailures {
     this.isStoreDue = this.neededTo < record.to;
     if (file === null) return Promise.resolve();
     const differsAt = this.differedAt ?? this.differsAt ?? undefined;
-    return file.write({ incarnation: this.incarnation(), ...record.before(this.neededTo), differsAt });
+    const own = { incarnation: this.incarnation(), differsAt, finalBefore: this.finalBefore(this.neededTo) };
+    return file.write({ ...record.before(this.neededTo), ...own });
   }
 
   async close(): Promise<void> {

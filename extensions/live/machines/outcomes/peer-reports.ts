@@ -11,7 +11,7 @@ export interface FailureReport {
   readonly version: number;
   /** The key of the first batch that the sender has not applied. */
   readonly next: number;
-  /** Whether the sender waits at that batch, or cannot apply it. */
+  /** Whether the sender has tried that batch and waits for its outcome, or cannot apply it. */
   readonly state: 'running' | 'waiting' | 'suspended';
   readonly failures: Failures;
 }
@@ -94,10 +94,26 @@ export class PeerReports {
     return peers.every((peer) => {
       const report = this.reports.get(peer);
       if (report === undefined) return isLate;
-      const { failures, next, state } = report;
-      const isCutShort = failures.to < next && failures.to <= key && key > round.key;
-      const hasTried = key < next || (key === next && state !== 'running') || state === 'suspended';
-      return !isCutShort && (hasTried || !mustTry);
+      return mustTry ? this.hasTried(peer, key, term) : !isCutShort(report, key, round);
     });
   }
+
+  /** Returns whether a peer has said, in this term, that it has run a batch or cannot come to it. */
+  hasTried(peer: NodeIndex, key: number, term: number): boolean {
+    const [round, report] = [this.round, this.reports.get(peer)];
+    if (round?.term !== term || key < round.key || report === undefined) return false;
+    const { next, state } = report;
+    const isPast = key < next || (key === next && state !== 'running') || state === 'suspended';
+    return isPast && !isCutShort(report, key, round);
+  }
+
+  /** Returns whether a peer has completed a batch. */
+  hasAnyPassed(key: number): boolean {
+    return [...this.reports.values()].some(({ next }) => key < next);
+  }
+}
+
+/** Returns whether a report may omit a batch only for lack of space. */
+function isCutShort({ failures, next }: FailureReport, key: number, round: Round): boolean {
+  return failures.to < next && failures.to <= key && key > round.key;
 }

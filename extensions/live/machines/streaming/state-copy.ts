@@ -114,7 +114,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
   ): readonly Outcome<M['Result']>[] | null {
     if (this.isBeingRead && this.current === null) return null;
     const { text, run } = (this.current ??= this.begin(JSON.stringify(commands)));
-    if (!settle({ key: this.position, version: entry.version, term: entry.term }, run)) return null;
+    if (!settle({ key: this.position, ...entry }, run)) return null;
     this.current = null;
     this.journal.add(text);
     this.onBatchEnd();

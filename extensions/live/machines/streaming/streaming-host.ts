@@ -64,10 +64,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
         return initial();
       },
       apply: neverApplied,
-      applyOrPause: (state, { command, term, version = 0 }) => {
+      applyOrPause: (state, { command, term, version = 0, logsSuccess }) => {
         const { $lockstepPosition: position, copy } = state as StoredStateRef;
         const isAhead = position < this.live.position;
-        const result = isAhead ? null : this.live.apply(command, this.settle, { term, version });
+        const result = isAhead ? null : this.live.apply(command, this.settle, { term, version, logsSuccess });
         if (!isAhead && result === null) return null;
         return { state: { $lockstepPosition: position + 1, copy } satisfies StoredStateRef, result };
       },
@@ -136,6 +136,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
+    this.port.outcomes.compareUnconfirmed(from);
     if (isStoredStateRef(offer.snapshot.machine)) this.catchUp.onOffer(from, offer);
     else this.port.halt(MIXED_MACHINES);
   }

@@ -24,6 +24,8 @@ export interface VersionedCluster {
   readonly local: LocalMembers;
   readonly members: Readonly<Record<Name, RaftMember<Words>>>;
   readonly warnings: MockInstance;
+  /** A test can set a function that is called before a member applies a word. */
+  readonly hooks: { onApply?: (name: Name, word: string) => void };
   /** Restarts a member with a version. By default, it declares that if the cluster does. */
   readonly run: (name: Name, version: number, declares?: boolean) => Promise<void>;
   readonly write: (words: readonly string[], via?: Name) => Promise<void>;
@@ -44,6 +46,7 @@ export async function versionedCluster(
   const names = (['a', 'b', 'c'] as const).slice(0, versions.length);
   const local = await LocalMembers.named(...names);
   const members = {} as Record<Name, RaftMember<Words>>;
+  const hooks: VersionedCluster['hooks'] = {};
   async function run(name: Name, version: number, declares = isDeclared) {
     if (name in members) await members[name].stop();
     const { raft, machine: plain } = local.settings(name);
@@ -55,6 +58,7 @@ export async function versionedCluster(
     const checked =
       <State, Result>(machine: { apply(state: State, word: string): Result }) =>
       (state: State, word: string): Result => {
+        hooks.onApply?.(name, word);
         validate(version, word);
         return machine.apply(state, word);
       };
@@ -74,5 +78,5 @@ export async function versionedCluster(
     eventually(() => expect(members[name].metrics().suspension).toContain('unknown new'));
   await Promise.all(names.map((name, at) => run(name, versions[at] ?? 1)));
   await lead('a');
-  return { local, members, warnings, run, write, wordsAt, suspensionOf };
+  return { local, members, warnings, hooks, run, write, wordsAt, suspensionOf };
 }

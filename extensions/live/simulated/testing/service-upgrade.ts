@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from 'lockstep';
 import { CLIENT } from './deployment.ts';
-import { FORMED } from './plan.ts';
+import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END } from './plan.ts';
 import type { Plan } from './plan.ts';
 
 /** The time between the upgrades of two members, and the writes in it, which are enough for a snapshot. */
@@ -60,9 +60,34 @@ function undeclaredUpgrade(plan: Plan): void {
   plan.call(plan.end - SECOND, CLIENT, 'transferTo', first);
 }
 
-/** The themes in which the service changes, with their weights. */
+/** The only upgraded member, which has no `machineVersion`, goes down right after it has acknowledged a new command. */
+function lostUpgrade(plan: Plan): void {
+  const first = plan.host();
+  plan.call(FORMED, first, 'upgradeService', false);
+  plan.call(FORMED + 5 * SECOND, CLIENT, 'transferTo', first);
+  plan.call(FORMED + 6 * SECOND, first, 'goDownAfterNewCommand');
+  plan.call(FORMED + 7 * SECOND, CLIENT, 'write', first, 'new-put');
+  for (const [position, host] of plan.hosts.entries())
+    plan.call(FORMED + (18 + 3 * position) * SECOND, host, 'upgradeService');
+}
+
+/** The leader goes down while many commands fail. The others must serve without it. */
+function crashAmidFailures(plan: Plan): void {
+  const leader = plan.host();
+  const at = FORMED + 6 * SECOND;
+  plan.call(FORMED, CLIENT, 'transferTo', leader);
+  plan.call(at - 3 * SECOND, CLIENT, 'write', leader, 'invalid');
+  for (let left = WRITES; left > 0; left -= 1)
+    plan.call(plan.time(at - 300 * MILLISECOND, at), CLIENT, 'write', plan.host(), 'invalid');
+  plan.inject(at, { kind: 'crash', node: leader, for: LONG_FAULT_END - at });
+  plan.expectService(at, FAILOVER_SECONDS);
+}
+
+/** The themes in which the service changes or its commands fail, with their weights. */
 export const UPGRADE_THEMES = [
   [rollingUpgrade, 2],
   [abruptUpgrade, 1],
   [undeclaredUpgrade, 1],
+  [lostUpgrade, 1],
+  [crashAmidFailures, 1],
 ] as const;

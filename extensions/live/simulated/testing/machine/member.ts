@@ -11,7 +11,7 @@ import type { ApiResponse } from '../api-client.ts';
 import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
 import { check } from '../observations.ts';
 import { join, listed, mayStartSecondCluster, recordCluster, repairSecondCluster } from './joining.ts';
-import { isDeclared, upgradeService } from './service-version.ts';
+import { goDown, isDeclared, outageEnded, upgradeService } from './service-version.ts';
 import { plainStore, streamingStore } from './store-machines.ts';
 import type { Store } from './store-machines.ts';
 import { DATA, supervise } from './supervisor.ts';
@@ -25,6 +25,12 @@ export { upgradeService };
 const { compacts, streams } = ownDeployment();
 const name = hostname();
 let running: RaftMember<Store> | undefined;
+let isDoomed = false;
+
+/** Has the machine go down as soon as it has responded to a command of the second version. */
+export function goDownAfterNewCommand(): void {
+  isDoomed = true;
+}
 
 function start(): Promise<RaftMember<Store>> {
   const settings = {
@@ -108,13 +114,18 @@ export async function flood(perSecond: number, seconds: number): Promise<void> {
 }
 
 async function serve(): Promise<void> {
+  await outageEnded();
   const member = await start();
   running = member;
   process.on('SIGTERM', () => void member.stop());
   createServer({ cert: readFileSync('own.pem'), key: readFileSync('own.key') }, (request, response) => {
     void respond(member, request)
       .catch(({ code, message }: RaftError) => ({ status: 503, text: `${code}: ${message}` }))
-      .then((result) => response.writeHead(result.status).end(result.text));
+      .then((result) =>
+        response.writeHead(result.status).end(result.text, () => {
+          if (isDoomed && request.url?.endsWith('/new-put') === true) goDown();
+        }),
+      );
   }).listen(WEB_PORT);
   await member.stopped;
 }

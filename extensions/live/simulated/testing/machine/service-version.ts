@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Exists once the machine has the second version of the service. It holds the JSON of {@link isDeclared}. */
 const UPGRADED = '/upgraded';
@@ -13,4 +14,23 @@ export const isDeclared = isUpgraded && readFileSync(UPGRADED, 'utf8') !== 'fals
 export function upgradeService(declares = true): void {
   writeFileSync(UPGRADED, String(declares), { flush: true });
   setImmediate(() => process.exit(1));
+}
+
+/** Exists while the machine is to stay down. */
+const OUTAGE = '/outage';
+
+/** How long it stays down, in milliseconds. The others elect a leader and try its entries in that time. */
+const OUTAGE_MS = 8_000;
+
+/** Ends the process at once, and lets its next start wait. */
+export function goDown(): void {
+  writeFileSync(OUTAGE, '', { flush: true });
+  process.exit(1);
+}
+
+/** Resolves when the service may start. */
+export async function outageEnded(): Promise<void> {
+  if (!existsSync(OUTAGE)) return;
+  rmSync(OUTAGE);
+  await sleep(OUTAGE_MS);
 }
