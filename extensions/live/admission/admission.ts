@@ -14,7 +14,8 @@ import { clusterIds, clusterText } from './cluster-identity.ts';
 import type { Membership } from './cluster-identity.ts';
 import { greetingFor } from './greeting.ts';
 import type { Greeting, StoredStanding } from './greeting.ts';
-import { Inquiry, hasNotServed } from './inquiry.ts';
+import { Inquiry } from './inquiry.ts';
+import type { Listing } from './listing.ts';
 import { refusalText } from './refusal-text.ts';
 import { checkNoSecondCluster, markSecondCluster, secondClusterText } from './second-cluster.ts';
 import type { FounderFolder } from './second-cluster.ts';
@@ -70,8 +71,10 @@ export class Admission {
   /** The Raft state of the last call of `onState`. */
   private last: RaftState<MachineTypes> | undefined;
   private joining: { readonly greeting: Greeting; readonly heardAt: number } | null = null;
-  /** When this node has last heard from a recovered one that does not serve yet. */
-  private recoveryHeardAt = -Infinity;
+  /** When this node, while blank, has last refused a member of a cluster. */
+  private refusedAt = -Infinity;
+  /** The clusters that this node, while blank, has found at the addresses in its settings, and whether they served. */
+  private readonly listed = new Set<string>();
   /** The warnings that have been logged, so that none repeats. */
   private readonly warnings = new Set<string>();
   /** It is null unless the node is recovered, and has not led since. */
@@ -93,8 +96,8 @@ export class Admission {
     checkNoSecondCluster({ path, howToJoin: this.node.howToJoin }, stored?.incarnation);
     this.acknowledgements.merge(knowledge.acknowledged ?? []);
     folder.remember((isComplete) => this.knowledge(isComplete));
-    if (stored === undefined || generation === null || !hasNotServed(stored, generation)) return;
-    this.inquiry = await Inquiry.in(path, generation);
+    if (stored === undefined || generation === null) return;
+    this.inquiry = await Inquiry.in(path, generation, stored);
     this.reportInquiry();
   }
 
@@ -107,7 +110,9 @@ export class Admission {
 
   /** Returns whether the node's election timer may fire. */
   mayLead(): boolean {
-    return this.inquiry?.mayServe ?? true;
+    const mayServe = this.inquiry?.mayServe() ?? true;
+    this.reportInquiry();
+    return mayServe;
   }
 
   /** Call it with each durable state. It runs for every batch of steps, so it returns early if it can. */
@@ -116,6 +121,7 @@ export class Admission {
     this.last = raft;
     if (last?.leader === raft.leader && last.configuration === raft.configuration) return;
     if (this.inquiry !== null && raft.leader >= 0) {
+      if (this.haltIfOvertaken(raft)) return;
       this.inquiry = null;
       // The generation in a greeting never changes on a connection.
       this.node.disconnect();
@@ -151,25 +157,23 @@ export class Admission {
   }
 
   /** Decides about the peer with this name, and acts on the verdict. Returns the verdict's kind. */
-  review(name: string, peer: Greeting): Verdict['kind'] {
+  review(name: string, peer: Greeting, listingOf?: () => Listing): Verdict['kind'] {
     const node = nodeNumber(name);
     const own = this.greetingFor(node);
     const raft = this.node.membership()?.raft;
     if (this.hasHalted || own === null || raft === undefined) return 'halt';
     const { durable, fixed } = raft;
     if (performance.now() - (this.joining?.heardAt ?? 0) > JOINING_MS) this.joining = null;
-    const awaitsRecovery = performance.now() - this.recoveryHeardAt < JOINING_MS;
-    if (own.isBlank && peer.standing.proposed !== undefined) {
-      this.recoveryHeardAt = performance.now();
-      if (!awaitsRecovery) queueMicrotask(() => this.node.greetAgain());
-    }
+    const listing = own.isBlank ? listingOf?.() : undefined;
     const { joinsByReservation } = this.node;
     const verdict = admit(own, peer, {
       durable,
       joining: this.joining?.greeting ?? null,
       joinsByReservation,
-      awaitsRecovery,
+      awaitsCluster: this.awaitsCluster,
+      listing,
     });
+    if (own.isBlank) this.onBlankVerdict(peer, verdict, listing?.hasPeer === true);
     switch (verdict.kind) {
       case 'admit':
         this.acknowledgements.merge(peer.standing.acknowledged);
@@ -181,8 +185,9 @@ export class Admission {
         break;
       case 'refuse':
         this.warn(refusalText(verdict.reason, name, own, peer));
-        this.inquiry?.record(verdict.reason, peer.standing.ids, electionTime(fixed.options) / 1000);
+        this.inquiry?.record(name, verdict.reason, peer.standing.ids, electionTime(fixed.options) / 1000);
         this.reportInquiry();
+        this.haltIfOvertaken(raft);
         break;
       case 'halt':
         this.halt(verdict, name, durable.incarnation);
@@ -215,6 +220,34 @@ export class Admission {
     this.marked = this.inquiry.marked;
     this.refusal = this.inquiry.refusal(this.node.howToRecover);
     this.warn(this.refusal);
+  }
+
+  /**
+   * Halts a recovered node that has met an obstacle after its election timer fired, and returns whether it has. It has
+   * served nobody yet, but cannot stop leading in another way.
+   */
+  private haltIfOvertaken({ leader }: RaftState<MachineTypes>): boolean {
+    if (this.inquiry === null || leader < 0) return false;
+    this.inquiry.conclude();
+    this.reportInquiry();
+    if (this.refusal === null) return false;
+    this.hasHalted = true;
+    this.node.process().halt(this.refusal);
+    return true;
+  }
+
+  /** Has all peers reviewed again if a blank node has learned something that may change its verdicts on them. */
+  private onBlankVerdict({ cluster, standing }: Greeting, { kind }: Verdict, isListed: boolean): void {
+    if (!cluster) return;
+    const known = this.listed.size;
+    if (isListed) this.listed.add(`${clusterText(standing.ids)} ${standing.isServing}`);
+    if (this.listed.size > known || (kind === 'refuse' && !this.awaitsCluster))
+      queueMicrotask(() => this.node.greetAgain());
+    if (kind === 'refuse') this.refusedAt = performance.now();
+  }
+
+  private get awaitsCluster(): boolean {
+    return performance.now() - this.refusedAt < JOINING_MS;
   }
 
   private keepTo(greeting: Greeting): void {

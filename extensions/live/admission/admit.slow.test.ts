@@ -24,3 +24,10 @@ it('the search finds a lost write if members ignore what they have acknowledged'
     admit(own, { ...peer, standing: { ...peer.standing, acknowledged: [] } }, facts);
   expect(search(forgetful, 1).violations).toHaveProperty(['an older copy votes, and a write is lost']);
 });
+
+it('the search finds a wrong join if a blank node ignores its settings', () => {
+  const trusting: Rules = (own, peer, facts) => admit(own, peer, { ...facts, listing: undefined });
+  expect(search(trusting, 2, 6).violations).toHaveProperty([
+    'a blank node joins a cluster that its settings do not mean',
+  ]);
+});

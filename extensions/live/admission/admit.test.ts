@@ -117,7 +117,33 @@ it('of two blank nodes with different generations, exactly one follows the other
 });
 
 it('a blank node that waits for a recovery bootstraps with nobody, but joins a serving cluster', () => {
-  const facts = { durable: { incarnation: 1, log }, joining: null, awaitsRecovery: true };
+  const facts = { durable: { incarnation: 1, log }, joining: null, awaitsCluster: true };
   expect(admit(blank(), blank(), facts).kind).toBe('refuse');
   expect(admit(blank(), member(1, { isServing: true }), facts).kind).toBe('admit');
+});
+
+describe('a blank node with addresses in its settings', () => {
+  const serving = member(1, { isServing: true });
+  const at = (greeting: Greeting, isNamesake = false) => ({ greeting, isNamesake });
+
+  it.each([
+    ['joins the cluster there at once', true, [], false, 'admit'],
+    ['admits a further member of that cluster', false, [at(member(1))], false, 'admit'],
+    ['joins it beside a leftover there', true, [at(member(2))], true, 'admit'],
+    [
+      'joins neither of two clusters that serve there',
+      true,
+      [at(member(2, { isServing: true }))],
+      true,
+      'not-meant',
+    ],
+    ['lets a cluster that dials it wait until they have responded', false, [], false, 'undecided'],
+    ['joins that cluster if only blank nodes are there', false, [at(blank())], true, 'admit'],
+    ['refuses it if another is there, also without a leader', false, [at(member(2))], true, 'not-meant'],
+    ["refuses it if a blank node there has the caller's name", false, [at(blank(), true)], true, 'not-meant'],
+  ])('%s', (_, hasPeer, others, isComplete, expected) => {
+    const listing = { hasPeer, others, isComplete };
+    const found = admit(blank(), serving, { durable: { incarnation: 1, log }, joining: null, listing });
+    expect('reason' in found ? found.reason : found.kind).toBe(expected);
+  });
 });

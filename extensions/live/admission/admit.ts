@@ -3,14 +3,17 @@ import { compareGenerations, isSameGeneration, lastWithoutId } from '../recovery
 import type { Generation } from '../recovery/generation.ts';
 import { lacks } from './acknowledgements.ts';
 import type { Greeting } from './greeting.ts';
+import type { Listing } from './listing.ts';
 
 /** What a node knows beside the two greetings. */
 export interface Facts {
   readonly durable: Pick<Durable<MachineTypes>, 'incarnation' | 'log'>;
   /** For a blank node, a recent greeting from the cluster that it is going to join, or null if it has met none. */
   readonly joining: Greeting | null;
-  /** Whether a blank node has recently met a recovered one that does not serve yet. Default: false. */
-  readonly awaitsRecovery?: boolean;
+  /** Whether a blank node has recently refused a member of a cluster, which it may yet join. Default: false. */
+  readonly awaitsCluster?: boolean;
+  /** For a blank node, what is at the addresses in its settings. By default, it has none. */
+  readonly listing?: Listing | undefined;
   /** Whether a blank node joins only a cluster that has reserved it, so that it can listen to several. */
   readonly joinsByReservation?: boolean | undefined;
 }
@@ -31,6 +34,7 @@ export type Verdict =
  * - `replaced-peer`, `lone-founder`: the peer halts when it reads this node's greeting.
  * - `other-cluster`: both keep running.
  * - `joins-another`: this node is blank, and is going to join another cluster than the peer's.
+ * - `not-meant`: this node is blank, and its settings lead to another cluster than the peer's, or to two that serve.
  * - `undecided`: one of the two is blank and may yet follow the other, or is recovered and may yet halt the other.
  * - `old-cluster`, `old-cluster-serves`: this node is recovered, and the peer's cluster is one that it is going to replace
  *   although the operator has not named it. The peer knows no leader, or knows one.
@@ -41,6 +45,7 @@ export type Refusal =
   | 'lone-founder'
   | 'other-cluster'
   | 'joins-another'
+  | 'not-meant'
   | 'undecided'
   | 'old-cluster'
   | 'old-cluster-serves'
@@ -51,7 +56,7 @@ const FOLLOW: Verdict = { kind: 'follow' };
 const refuse = (reason: Refusal): Verdict => ({ kind: 'refuse', reason });
 
 /**
- * Decides what a node does about a peer, from the greetings that they send each other. It keeps four rules:
+ * Decides what a node does about a peer, from the greetings that they send each other. It keeps five rules:
  *
  * 1. Nobody outside a serving majority stops it, except a recovery that names its cluster, and a serving cluster that
  *    lists a lone founder.
@@ -60,6 +65,7 @@ const refuse = (reason: Refusal): Verdict => ({ kind: 'refuse', reason });
  * 3. No wall clock decides anything, except among the folders that releases up to 0.3.0 have written.
  * 4. A recovered node halts nobody before it serves. It does not begin to serve beside a rival, or beside a leader of its
  *    old cluster, unless it names that cluster.
+ * 5. A blank node joins no cluster that has merely dialed it, while its settings lead to another one.
  */
 export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
   if (own.standing.proposed !== undefined)
@@ -124,10 +130,12 @@ function yieldsTo(node: Greeting, peer: Greeting): boolean {
 function chooseCluster(
   own: Greeting,
   peer: Greeting,
-  { joining, joinsByReservation, awaitsRecovery }: Facts,
+  { joining, joinsByReservation, awaitsCluster, listing }: Facts,
 ): Verdict {
-  // The members that are to join a recovery must not bootstrap a cluster while they wait for it.
-  if (awaitsRecovery === true && !peer.cluster) return refuse('undecided');
+  // The members that are to join a cluster must not bootstrap another while they wait for it.
+  if (awaitsCluster === true && !peer.cluster) return refuse('undecided');
+  const doubt = peer.cluster && listing ? doubtAbout(peer, listing) : null;
+  if (doubt !== null) return refuse(doubt);
   const isSame = isSameGeneration(own.generation, peer.generation);
   if (isSame && joinsByReservation === true) return ADMIT;
   if (!peer.cluster) {
@@ -138,6 +146,18 @@ function chooseCluster(
   if (joining === null || mayShareCluster(joining, peer)) return isSame ? ADMIT : FOLLOW;
   const isBetter = replaces(peer, joining) || (peer.standing.isServing && !joining.standing.isServing);
   return isBetter ? FOLLOW : refuse('joins-another');
+}
+
+/** Returns why the cluster of a peer may not be the one that a blank node's settings mean, or null. */
+function doubtAbout(peer: Greeting, { hasPeer, others, isComplete }: Listing): Refusal | null {
+  const members = others.map(({ greeting }) => greeting).filter(({ cluster }) => cluster);
+  const rivals = members.filter((each) => !mayShareCluster(each, peer) && !replaces(peer, each));
+  if (hasPeer || members.some((each) => mayShareCluster(each, peer)))
+    return rivals.some(({ standing }) => standing.isServing) ? 'not-meant' : null;
+  const isTaken = others.some(({ greeting, isNamesake }) => isNamesake && !greeting.cluster);
+  if (rivals.length > 0 || isTaken) return 'not-meant';
+  // All members may have moved, or an operator adds this node by hand.
+  return isComplete ? null : 'undecided';
 }
 
 /** Returns whether two greetings to the same node may come from one cluster. */

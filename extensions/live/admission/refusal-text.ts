@@ -17,6 +17,8 @@ export function refusalText(reason: Refusal, name: string, own: Greeting, peer: 
       return `${name} belongs to a second cluster${idOf(peer)}, which shares no writes with this one${idOf(own)}, and is refused: stop one of the clusters, and replace its members (docs/real-machines/repair.md)`;
     case 'joins-another':
       return `${name} belongs to a second cluster${idOf(peer)}, and is refused, because this node is about to join another: stop one of the clusters (docs/real-machines/repair.md)`;
+    case 'not-meant':
+      return `${name} belongs to a cluster${idOf(peer)} that this empty node does not join, because an address in its settings leads to a second cluster: stop one of the clusters, or correct the addresses (docs/real-machines/repair.md)`;
     // An inquiry reports its own findings.
     case 'old-cluster':
     case 'old-cluster-serves':

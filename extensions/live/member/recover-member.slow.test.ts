@@ -1,6 +1,7 @@
 import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { StateFile } from '../storage/state-file.ts';
+import { StateFolder } from '../storage/state-folder.ts';
 import { readIntactPart } from '../storage/state-format.ts';
 import { memberState } from './member-state.ts';
 import { recoverMember, restoreMember } from './recover-member.ts';
@@ -144,6 +145,49 @@ it('a restore halts nobody and does not serve, also after a restart, unless it n
   await recoverMember(local.settings('spare'), yes, { replaces });
   expect(await (await local.start('spare')).read('all')).toEqual([]);
   for (const { stopped } of old) await expect(stopped).rejects.toMatchObject(saying(/has replaced/));
+});
+
+it.each([false, true])(
+  'a restore that has once seen a leader of its old cluster does not serve without it (restart: %s)',
+  async (restarts) => {
+    const local = await LocalMembers.named('a', 'spare');
+    const { spare: _, ...members } = local.settings('a').members;
+    const old = await local.start('a', { members });
+    await old.backup(local.path('backup'));
+    await restoreMember(local.settings('spare'), local.path('backup'), yes);
+    // With these timeouts, the restore is not sure of that leader before it is gone.
+    const raft = { heartbeatTimeout: '1s', electionTimeout: '1s' } as const;
+    const trial = await local.start('spare', { raft });
+    await eventually(async () => expect(String(await readdir(local.path('spare')))).toContain('refused-'));
+    await old.stop();
+    if (restarts) await trial.stop();
+    const member = restarts ? await local.start('spare') : trial;
+    await refusalOf(local, '');
+    await expect(member.read('all')).rejects.toMatchObject(REFUSED);
+  },
+);
+
+it('a recovery that meets a rival while it saves its election halts, and stays refused', async () => {
+  const { local, wrong } = await afterWrongRecovery();
+  const rival = await local.start('a');
+  await rival.propose('only a');
+  await rival.stop();
+  await recoverMember(local.settings('b'), yes);
+  const { save } = StateFolder.prototype;
+  const spy = vi.spyOn(StateFolder.prototype, 'save').mockImplementation(async function (image) {
+    if (this.path === local.path('b') && image.raft.vote >= 0) {
+      spy.mockRestore();
+      await local.start('a');
+      await refusalOf(local, wrong);
+    }
+    return save.call(this, image);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const b = await local.start('b');
+  const write = b.propose('lost').catch(({ code }) => code);
+  await expect(b.stopped).rejects.toMatchObject({ code: 'HALTED', ...saying(/does not serve/) });
+  expect(await write).toEqual(expect.any(String));
+  await expect((await local.start('b')).propose('refused')).rejects.toMatchObject(REFUSED);
 });
 
 it('a recovery serves beside a member that has only just lost its leader', async () => {

@@ -1,5 +1,5 @@
 import { rename } from 'node:fs/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { recoverMember } from './recover-member.ts';
 import { LocalMembers, eventually } from './testing/local-members.ts';
 
@@ -85,4 +85,27 @@ it('a leftover member of an abandoned cluster stops nobody in the cluster that w
 it('refuses a value of join that is not a boolean, such as the text of an environment variable', async () => {
   const local = await LocalMembers.named('a');
   await expect(local.start('a', { join: 'false' })).rejects.toThrow('join has to be true or false');
+});
+
+it('an empty member does not join an abandoned cluster that dials it, but the one at its addresses', async () => {
+  const local = await LocalMembers.named('a', 'b', 'c');
+  const { a = '', b = '', c = '' } = local.settings('a').members;
+  const abandoned = await local.start('a', { members: { a, c }, learners: ['c'] });
+  await abandoned.propose('abandoned');
+  const meant = await local.start('b', { members: { b } });
+  await meant.propose('meant');
+  await meant.stop();
+
+  const warning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warning.mockRestore());
+  // The abandoned cluster is the first to reach it.
+  await abandoned.stop();
+  const empty = await local.start('c', { members: { b, c }, join: true });
+  await local.start('a', { members: { a, c }, learners: ['c'] });
+  await local.start('b', {
+    members: { b, c },
+    learners: ['c'],
+    raft: { heartbeatTimeout: '2s', electionTimeout: '2s' },
+  });
+  expect(await empty.read('all')).toEqual(['meant']);
 });

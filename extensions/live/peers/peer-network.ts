@@ -6,6 +6,8 @@ import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
 import type { NodeIndex } from '../../../sim/index.ts';
 import type { Admission } from '../admission/admission.ts';
+import { ASK_MS } from '../admission/listing.ts';
+import type { Listing } from '../admission/listing.ts';
 import type { HealthNotice } from '../health/health-notice.ts';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
@@ -71,6 +73,9 @@ export class PeerNetwork {
   private readonly gate: ConnectionGate;
   private readonly dialer: Dialer;
   private book: AddressBook | undefined;
+  /** Returns the addresses in this node's settings. */
+  private listed: () => readonly string[] = () => [];
+  private dialsSince = Infinity;
   private isClosed = false;
   private readonly links: PeerTable;
   /** All open peer connections, including those on which no hello has been accepted yet. */
@@ -148,6 +153,8 @@ export class PeerNetwork {
   /** Dials each address for as long as `needed` returns it, and records the addresses of all peers in `book`. */
   stayConnected(book: AddressBook, needed: () => NeededAddresses): void {
     this.book = book;
+    this.listed = () => needed().listed.filter((address) => address !== this.address);
+    this.dialsSince = performance.now();
     this.dialer.keep(needed);
   }
 
@@ -276,8 +283,31 @@ export class PeerNetwork {
     return [...this.refused].filter(({ greeting }) => greeting?.cluster);
   }
 
-  private verdictOn({ peer, greeting }: PeerLink): ReturnType<PeerAdmission['review']> {
-    return greeting === null ? 'refuse' : this.admission.review(peer.id, greeting);
+  private verdictOn(link: PeerLink): ReturnType<PeerAdmission['review']> {
+    const { peer, greeting } = link;
+    return greeting === null
+      ? 'refuse'
+      : this.admission.review(peer.id, greeting, () => this.listingFor(link));
+  }
+
+  private listingFor({ instance, peer }: PeerLink): Listing {
+    const found = this.listed().map((address) =>
+      [...this.open].filter(
+        (link) => link.greeting !== null && [link.address, link.dialed].includes(address),
+      ),
+    );
+    const others = found
+      .flat()
+      .flatMap((link) =>
+        link.instance === instance || link.greeting === null || !link.isHeard
+          ? []
+          : [{ greeting: link.greeting, isNamesake: link.peer.id === peer.id }],
+      );
+    return {
+      hasPeer: found.flat().some((link) => link.instance === instance),
+      others,
+      isComplete: found.every((links) => links.length > 0) || performance.now() - this.dialsSince > ASK_MS,
+    };
   }
 
   /** Counts and logs a connection whose TLS handshake or certificate was not acceptable. */

@@ -25,6 +25,30 @@ export function verdictOf(
   return rules(greetingOf(world, own, peer), greetingOf(world, peer, own), { durable, joining });
 }
 
+/**
+ * Checks a blank node whose settings have the addresses of one cluster, for each cluster that runs. All `peers` dial it.
+ *
+ * @throws {Violation} if it listens to another cluster, except a successor, or does not listen to that one
+ */
+export function checkListings(world: World, rules: Rules, blank: Node, peers: readonly Node[]): void {
+  const { durable } = membershipOf(world, blank).raft;
+  for (const meant of new Set(peers.map(({ cluster }) => cluster)))
+    for (const peer of peers) {
+      const listed = peers.filter(({ cluster }) => cluster === meant);
+      const others = listed
+        .filter((each) => each !== peer)
+        .map((each) => ({ greeting: greetingOf(world, each, blank), isNamesake: each.name === peer.name }));
+      const listing = { hasPeer: listed.includes(peer), others, isComplete: true };
+      const facts = { durable, joining: null, listing };
+      const { kind } = rules(greetingOf(world, blank, peer), greetingOf(world, peer, blank), facts);
+      if (listing.hasPeer && kind !== verdictOf(world, rules, blank, peer).kind)
+        throw new Violation('a blank node refuses the cluster that its settings mean');
+      const isMeant = listing.hasPeer || isReplacedBy(world, listed[0] as Node, peer);
+      if (!isMeant && (kind === 'admit' || kind === 'follow'))
+        throw new Violation('a blank node joins a cluster that its settings do not mean');
+    }
+}
+
 /** Lets all running members greet each other, and checks each verdict against the truth. Returns whether one halts. */
 export function greetAll(world: World, rules: Rules): boolean {
   const running = runningIn(world);

@@ -1,5 +1,5 @@
 import type { Greeting } from '../greeting.ts';
-import { Violation, greetAll, verdictOf } from './greetings.ts';
+import { Violation, checkListings, greetAll, verdictOf } from './greetings.ts';
 import { endInquiries } from './inquiries.ts';
 import { clone, greetingOf, nodesOf, runningIn, serves, switchOff } from './model.ts';
 import type { Cluster, Node, Rules, World } from './model.ts';
@@ -99,6 +99,7 @@ function join(start: World, rules: Rules): World[] {
     worlds = worlds.flatMap((world) => {
       const firsts = runningIn(world).filter(({ name, cluster }) => name !== blank.name && cluster !== null);
       if (firsts.length === 0) return [world];
+      checkListings(world, rules, blank, firsts);
       return firsts.map((first) => {
         const next = clone(world);
         meet(next, rules, next.machines[at] as Node, next.machines[world.machines.indexOf(first)] as Node);

@@ -38,7 +38,8 @@ async function read(machine: string): Promise<number | null> {
 }
 
 /** Restores a backup on a spare machine with the name of no running member. The site notices if a member halts. */
-export async function tryBackup({ site }: Steps, names: readonly string[]): Promise<void> {
+export async function tryBackup(steps: Steps, names: readonly string[], losesLinks: boolean): Promise<void> {
+  const { site } = steps;
   const hosts = await servingHosts(site);
   const spare = MACHINES.find((machine) => !site.hosts.has(machine));
   const name = names.find((each) => hosts.every(({ service }) => service.name !== each));
@@ -49,9 +50,14 @@ export async function tryBackup({ site }: Steps, names: readonly string[]): Prom
   await run(spare, 'replaceFolder', {});
   await run(spare, 'recover', service, backup, []);
   await run(spare, 'start', service, true, site.version);
-  await sleep(1500 * CONTACT_SECONDS);
+  if (losesLinks) {
+    await sleep(1_000);
+    await steps.stop(namesOf(hosts), true);
+  }
+  await sleep(1000 * (losesLinks ? SERVICE_SECONDS : 1.5 * CONTACT_SECONDS));
   check('recovery-asks-first', (await read(spare)) === null, `${spare} serves a backup beside its cluster`);
   await run(spare, 'stop');
+  await steps.startAll(namesOf(hosts));
 }
 
 /** Recovers each member, as operators of other systems do. Then it recovers one again, as its refusal says. */

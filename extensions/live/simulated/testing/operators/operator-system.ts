@@ -1,5 +1,6 @@
 import { MILLISECOND, MINUTE, SECOND, defineSystem, program } from 'lockstep';
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
+import { defineExcuse } from '../../../../../sim/index.ts';
 import { AUTHORITY, CERTIFICATES } from '../certificates.generated.ts';
 import type { Role } from '../deployment.ts';
 import { CHECKS } from './promises.ts';
@@ -12,8 +13,14 @@ const OPERATOR = 'operator';
 /** Far more than the operator needs. A run that reaches it is incomplete. */
 const MAX_RUN = 10 * MINUTE;
 
+/** A new cluster of one cannot be told from a member that has lost its disk, which must stop. */
+export const FOUNDER_HAS_YIELDED = defineExcuse({
+  effect: 'exempt',
+  cause: 'after a lone founder has yielded to a serving cluster that lists it',
+});
+
 /** Starts the operator, turns its checks into verdicts, and lets the run last until it has finished. */
-const operatorChecks: PropertyFamily<ProcessTypes> = {
+export const operatorChecks: PropertyFamily<ProcessTypes> = {
   name: 'operator',
   properties: Object.entries(CHECKS).map(([id, sentence]) => ({
     id,
@@ -30,6 +37,7 @@ const operatorChecks: PropertyFamily<ProcessTypes> = {
       onNote(node, note) {
         const observed = note as Observation;
         hasFinished ||= observed.kind === 'finished';
+        if (observed.kind === 'yielded') report.excuse?.(observed.id, FOUNDER_HAS_YIELDED);
         if (observed.kind !== 'checked') return;
         const { id, problem } = observed;
         report.exercise(id);

@@ -63,6 +63,7 @@ export class Operator {
         return tryBackup(
           this,
           NAMES[this.role].map(([name]) => name),
+          action.losesLinks,
         );
       case 'recover-all':
         return recoverAll(this);

@@ -19,4 +19,6 @@ export const CHECKS = {
 /** What the operator reports to the system's monitor. */
 export type Observation =
   | { readonly kind: 'checked'; readonly id: keyof typeof CHECKS; readonly problem: string | null }
+  /** A check of the service is exempt, because the wanted cluster's lone founder has yielded to a cluster that serves. */
+  | { readonly kind: 'yielded'; readonly id: keyof typeof CHECKS }
   | { readonly kind: 'finished' };

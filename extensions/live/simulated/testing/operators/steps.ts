@@ -38,8 +38,8 @@ export type Action =
     }
   /** Has a command of the next version fail, and then deploys that version. */
   | { readonly kind: 'upgrade'; readonly on: string }
-  /** Restores a new backup of the serving cluster on a further machine, and then switches that off. */
-  | { readonly kind: 'try-backup' }
+  /** Restores a new backup of the serving cluster on a further machine, and then switches that off. If `losesLinks`, the cluster is down for a while in between. */
+  | { readonly kind: 'try-backup'; readonly losesLinks: boolean }
   /** Recovers all members of the serving cluster, and starts them together. */
   | { readonly kind: 'recover-all' }
   /** Reverts some disks of the serving cluster while it is off. Those members start `lead` seconds before the others. */
@@ -153,7 +153,7 @@ class Drawing {
         return { kind, on: from };
       case 'mistake':
         return random.pick<Action>([
-          { kind: 'try-backup' },
+          { kind: 'try-backup', losesLinks: random.chance(0.5) },
           { kind: 'recover-all' },
           {
             kind: 'revert',

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { check } from './checks.ts';
+import { check, checkServes } from './checks.ts';
+import type { ServiceState } from './checks.ts';
 import { now } from './site.ts';
 import type { Host, Site } from './site.ts';
 
@@ -24,11 +25,16 @@ export function dials({ service }: Host, others: readonly Host[]): boolean {
   return others.some((other) => other.service.name !== service.name && listed.includes(other.name));
 }
 
-/** Returns whether the wanted cluster has yielded, and another one has served since shortly before `from`. */
-function hasYieldedToRival({ wanted, clusters }: Site, from: number): boolean {
-  return (
-    wanted.hasYielded && clusters.some((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS)
-  );
+/** Says whether a service has served since `from`. It has yielded only if another cluster has served since shortly before. */
+export function serviceState({ wanted, clusters }: Site, from: number, servedAt: number): ServiceState {
+  if (servedAt > from) return 'serves';
+  const hasRival = clusters.some((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS);
+  return wanted.hasYielded && hasRival ? 'yielded' : 'stopped';
+}
+
+async function awaitService(site: Site, from: number, servedAt: () => number): Promise<ServiceState> {
+  await within(SERVICE_SECONDS, () => serviceState(site, from, servedAt()) !== 'stopped');
+  return serviceState(site, from, servedAt());
 }
 
 /** Checks that the wanted cluster still serves, if it has done so since `stoppedAt`, the operator's last stop. */
@@ -36,8 +42,8 @@ export async function checkService(site: Site, stoppedAt: number): Promise<void>
   const { wanted } = site;
   if (wanted.servedAt <= stoppedAt) return;
   const from = now() - RECENT_SECONDS;
-  const holds = await within(SERVICE_SECONDS, () => wanted.servedAt > from || hasYieldedToRival(site, from));
-  check('majority-serves', holds, `cluster ${wanted.number} has stopped serving`);
+  const state = await awaitService(site, from, () => wanted.servedAt);
+  checkServes('majority-serves', state, `cluster ${wanted.number} has stopped serving`);
 }
 
 /** Checks that each service halts which dials a serving member of the cluster that has replaced its own. */
@@ -70,10 +76,6 @@ export async function checkSecondCluster(site: Site, host: Host): Promise<void> 
 /** Checks that a member still serves some time after a second process with its name has started, unless it has yielded. */
 export async function checkNotDisplaced(site: Site, holder: Host): Promise<void> {
   await sleep((1000 * CONTACT_SECONDS) / 2);
-  const from = now();
-  const holds = await within(
-    SERVICE_SECONDS,
-    () => (holder.run?.servedAt ?? 0) > from || hasYieldedToRival(site, from),
-  );
-  check('duplicate-displaces-nobody', holds, `${holder.name} no longer serves`);
+  const state = await awaitService(site, now(), () => holder.run?.servedAt ?? 0);
+  checkServes('duplicate-displaces-nobody', state, `${holder.name} no longer serves`);
 }

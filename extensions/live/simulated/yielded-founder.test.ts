@@ -1,0 +1,33 @@
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { FOUNDER_HAS_YIELDED, operatorChecks } from './testing/operators/operator-system.ts';
+import { Site } from './testing/operators/site.ts';
+import { serviceState } from './testing/operators/watch.ts';
+
+/** Checks at 100 s a lone founder that has yielded to a cluster which has last served at a time. */
+function checkYielded(rivalServedAt: number) {
+  const site = new Site();
+  site.begin('founded', []);
+  site.wanted.servedAt = rivalServedAt;
+  site.begin('founded alone', []);
+  site.wanted.hasYielded = true;
+  const outcome = { causes: [] as string[], violation: null };
+  const monitor = operatorChecks.monitor(
+    { nodeCount: 1, recoveryFrom: 0 },
+    {
+      wakeAt() {},
+      exercise() {},
+      excuse: (_id, { cause }) => outcome.causes.push(cause),
+      violate: (id) => (outcome.violation = id),
+    },
+  );
+  const state = serviceState(site, 100, 0);
+  const id = 'duplicate-displaces-nobody';
+  monitor.onNote(0, state === 'yielded' ? { kind: state, id } : { kind: 'checked', id, problem: state });
+  return outcome;
+}
+
+testExcuse(FOUNDER_HAS_YIELDED, {
+  alone: () => checkYielded(99),
+  // A leftover of a cluster that no longer serves has stopped the founder.
+  withBug: () => checkYielded(50),
+});
