@@ -1,6 +1,7 @@
 import { hasMember, termAt } from '../../../core/raft/index.ts';
 import type { Durable, MachineTypes, RaftState } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
+import { Landmarks } from '../health/landmarks.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { AddressBook } from '../peers/address-book.ts';
 import { electionTime } from '../process/election-time.ts';
@@ -66,6 +67,7 @@ export class Admission {
   refusal: string | null = null;
   /** Resolves when the marker of a second cluster or of a refusal, if there is one, has been written. */
   marked: Promise<void> = Promise.resolve();
+  readonly landmarks = new Landmarks();
   private readonly node: AdmittingNode;
   private readonly acknowledgements = new Acknowledgements();
   /** The Raft state of the last call of `onState`. */
@@ -95,6 +97,7 @@ export class Admission {
     const { path, generation, knowledge } = folder;
     checkNoSecondCluster({ path, howToJoin: this.node.howToJoin }, stored?.incarnation);
     this.acknowledgements.merge(knowledge.acknowledged ?? []);
+    this.landmarks.reset(knowledge.landmarks ?? []);
     folder.remember((isComplete) => this.knowledge(isComplete));
     if (stored === undefined || generation === null) return;
     this.inquiry = await Inquiry.in(path, generation, stored);
@@ -119,6 +122,7 @@ export class Admission {
   onState(raft: RaftState<MachineTypes>): void {
     const { last } = this;
     this.last = raft;
+    this.landmarks.observe(raft);
     if (last?.leader === raft.leader && last.configuration === raft.configuration) return;
     if (this.inquiry !== null && raft.leader >= 0) {
       if (this.haltIfOvertaken(raft)) return;
@@ -210,9 +214,10 @@ export class Admission {
     const raft = this.node.membership()?.raft;
     if (raft === undefined) return {};
     const committed = [raft.commit, termAt(raft.durable.log, raft.commit)] as const;
-    if (!isComplete) return { committed };
+    const landmarks = this.landmarks.all;
+    if (!isComplete) return { committed, landmarks };
     this.acknowledgements.observe(raft);
-    return { committed, acknowledged: this.acknowledgements.of(raft.configuration) };
+    return { committed, landmarks, acknowledged: this.acknowledgements.of(raft.configuration) };
   }
 
   private reportInquiry(): void {

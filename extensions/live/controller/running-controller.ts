@@ -211,6 +211,7 @@ export class RunningController {
       },
       onLostEntries: () => this.folder?.onLostEntries(this.runtime),
       committed: () => this.folder?.knowledge.committed,
+      landmarks: this.admission.landmarks,
       onLostCommit: (leader) => this.admission.onLostCommit(leader),
       nameOf: (node) => known.nameOf(node),
       log: (level, message) => {
@@ -424,6 +425,8 @@ export class RunningController {
     } else if (message.kind === 'heartbeat' && this.health.saves.staysSlow) {
       // Otherwise a preferred leader with a slow disk would get back the leadership that it has handed over.
       this.network.send(to, { ...message, preferred: false });
+    } else if (message.kind === 'snapshot') {
+      this.network.send(to, { ...message, landmarks: this.admission.landmarks.all });
     } else if (message.kind === 'forward' && !this.network.isConnected(to)) {
       this.runtime.receive(to, undelivered(message.request, to));
     } else {

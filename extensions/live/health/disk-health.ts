@@ -1,14 +1,9 @@
 import { hasVoter } from '../../../core/raft/index.ts';
-import type {
-  AppendRequest,
-  AppendResponse,
-  MachineTypes,
-  RaftState,
-  SnapshotRequest,
-} from '../../../core/raft/index.ts';
+import type { AppendRequest, AppendResponse, MachineTypes, RaftState } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import type { Knowledge } from '../storage/knowledge.ts';
 import type { HealthNotice } from './health-notice.ts';
+import type { Landmarks, MarkedOffer } from './landmarks.ts';
 import { lacksCommitted } from './lost-commit.ts';
 import { LostEntryDetector, acknowledgesNewEntries } from './lost-entries.ts';
 import { LostStateDetector } from './lost-state.ts';
@@ -28,6 +23,7 @@ export interface HealthPort<M extends MachineTypes> {
   onLostEntries(): void;
   /** Returns the commit index that this node has stored. */
   committed(): Knowledge['committed'];
+  readonly landmarks: Landmarks;
   /** Called when the named leader lacks an entry that this node knows to be committed. It must halt at once. */
   onLostCommit(leader: string): void;
   nameOf(node: NodeIndex): string;
@@ -64,11 +60,14 @@ export class DiskHealth<M extends MachineTypes> {
   }
 
   /** Returns whether Raft may get a leader's request. If not, the node has halted. */
-  accepts(from: NodeIndex, request: AppendRequest<M> | SnapshotRequest<M>): boolean {
+  accepts(from: NodeIndex, request: AppendRequest<M> | MarkedOffer<M>): boolean {
     const raft = this.port.raft();
-    if (raft === undefined || !lacksCommitted(request, raft, this.port.committed())) return true;
-    this.port.onLostCommit(this.port.nameOf(from));
-    return false;
+    if (raft === undefined) return true;
+    const { landmarks } = this.port;
+    const isRefused = lacksCommitted(request, raft, this.port.committed(), landmarks.all);
+    if (isRefused) this.port.onLostCommit(this.port.nameOf(from));
+    else if (request.kind === 'snapshot') landmarks.onOffer(request, raft);
+    return !isRefused;
   }
 
   /** Warns a controller that has lost its whole state. A member of `lockstep/raft` replaces itself instead. */

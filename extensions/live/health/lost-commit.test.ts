@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { entryMark } from '../admission/entry-mark.ts';
 import { lacksCommitted } from './lost-commit.ts';
 
 const command = (term: number, sequence = 1) => ({
@@ -47,3 +48,25 @@ it.each([
 it('a stored commit index does not count once release 0.4.0 has overwritten its entry', () => {
   expect(lacksCommitted(append(5, 2, command(4)), raft, [6, 2])).toBe(false);
 });
+
+it.each([
+  [
+    'the same entries',
+    [
+      [2, 2, 7],
+      [6, 3, entryMark(command(3))],
+      [8, 4, 1],
+    ],
+    false,
+  ],
+  ['another entry after the committed ones', [[7, 4, 1]], false],
+  ['a term that begins among the committed entries', [[6, 4, 1]], true],
+  ['another command in the same term', [[6, 3, 1]], true],
+  ['another command that both have discarded', [[2, 2, 8]], true],
+  ['an earlier term after a discarded entry', [[3, 1, 8]], true],
+])(
+  "whether a later snapshot's leader lacks a committed entry, if its landmarks show %s",
+  (_, landmarks, expected) => {
+    expect(lacksCommitted({ ...snapshot(9, 4), landmarks }, raft, [6, 3], [[2, 2, 7]])).toBe(expected);
+  },
+);

@@ -1,4 +1,4 @@
-import { cp, rename } from 'node:fs/promises';
+import { cp, readFile, rename } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { recoverMember } from '../member/recover-member.ts';
 import { LocalMembers, eventually } from '../member/testing/local-members.ts';
@@ -38,6 +38,20 @@ it('a reverted majority that has written since halts when the intact member retu
   await intact.stop();
   await recoverMember(local.settings('a'), () => true);
   expect(await (await local.start('a')).read('all')).toEqual(['first', 'second']);
+});
+
+it('the intact member halts and keeps its data if a reverted majority has discarded the place of its entries', async () => {
+  const local = await withReverted('b', 'c');
+  const raft = { ...local.settings('b').raft, snapshotThreshold: 10, trailingLogs: 2 };
+  const startReverted = () => Promise.all([local.start('b', { raft }), local.start('c', { raft })]);
+  const reverted = await startReverted();
+  for (let count = 0; count < 30; count += 1) await reverted[0].propose(String(count));
+  for (const member of reverted) await member.stop();
+  await startReverted();
+  await expect((await local.start('a')).stopped).rejects.toThrow('lacks committed writes');
+
+  await recoverMember(local.settings('a'), () => true);
+  expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('second');
 });
 
 it('one reverted member halts although all others have restarted, and they keep serving', async () => {

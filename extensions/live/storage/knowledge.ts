@@ -1,6 +1,7 @@
 import { termAt } from '../../../core/raft/index.ts';
 import type { Log, MachineTypes } from '../../../core/raft/index.ts';
 import type { Acknowledged } from '../admission/acknowledgements.ts';
+import type { Landmark } from '../health/landmarks.ts';
 
 /**
  * What a node knows about the cluster's history beyond Raft's persistent state. Raft does not need it, but it shows when
@@ -10,6 +11,7 @@ export interface Knowledge {
   /** The node's commit index, with the term of that entry. */
   readonly committed?: readonly [index: number, term: number];
   readonly acknowledged?: readonly Acknowledged[];
+  readonly landmarks?: readonly Landmark[];
 }
 
 /** Returns a stored commit index, or 0 if a log does not have that entry. */

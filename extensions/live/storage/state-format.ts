@@ -95,9 +95,7 @@ export function changeRecord<Image>(
 
 /** Adds the fields of {@link Knowledge} that have changed to a difference. */
 function withKnowledge(change: unknown, knows: Knowledge | undefined): unknown {
-  return knows?.committed === undefined && knows?.acknowledged === undefined
-    ? change
-    : { ...(change as object), knows };
+  return Object.keys(knows ?? {}).length === 0 ? change : { ...(change as object), knows };
 }
 
 /**

@@ -48,12 +48,17 @@ export class StateSaves<Image extends MemberImage> {
 
   /** A restarted node's commit index begins at its snapshot, and that of a stopped one can be about an unsaved entry. */
   private learned({ raft: { log } }: Image, isComplete: boolean): Knowledge {
-    const { committed, acknowledged } = this.source(isComplete);
+    const { committed, acknowledged, landmarks = [] } = this.source(isComplete);
     const stored = this.file.knowledge;
     const isLater = committed !== undefined && commitIn(log, committed) > commitIn(log, stored.committed);
     const hasChanged =
       acknowledged !== undefined && !isDeepStrictEqual(acknowledged, stored.acknowledged ?? []);
-    return { ...(isLater && { committed }), ...(hasChanged && { acknowledged }) };
+    const hasMore = landmarks.length > 0 && landmarks !== stored.landmarks;
+    return {
+      ...(isLater && { committed }),
+      ...(hasChanged && { acknowledged }),
+      ...(hasMore && { landmarks }),
+    };
   }
 
   private write(image: Image, learned: Knowledge): Promise<void> {
