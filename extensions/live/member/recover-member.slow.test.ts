@@ -1,9 +1,13 @@
 import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { MachineTypes } from '../../../core/raft/index.ts';
+import { Inquiry } from '../admission/inquiry.ts';
 import { StateFile } from '../storage/state-file.ts';
 import { StateFolder } from '../storage/state-folder.ts';
 import { readIntactPart } from '../storage/state-format.ts';
 import { memberState } from './member-state.ts';
+import type { MemberDurable } from './member-types.ts';
+import type { RaftError } from './raft-error.ts';
 import { recoverMember, restoreMember } from './recover-member.ts';
 import { LocalMembers, eventually } from './testing/local-members.ts';
 
@@ -157,8 +161,10 @@ it.each([false, true])(
     await restoreMember(local.settings('spare'), local.path('backup'), yes);
     // With these timeouts, the restore is not sure of that leader before it is gone.
     const raft = { heartbeatTimeout: '1s', electionTimeout: '1s' } as const;
+    const record = vi.spyOn(Inquiry.prototype, 'record');
+    onTestFinished(() => record.mockRestore());
     const trial = await local.start('spare', { raft });
-    await eventually(async () => expect(String(await readdir(local.path('spare')))).toContain('refused-'));
+    await eventually(() => expect(record.mock.calls.flat()).toContain('old-cluster-serves'));
     await old.stop();
     if (restarts) await trial.stop();
     const member = restarts ? await local.start('spare') : trial;
@@ -173,18 +179,20 @@ it('a recovery that meets a rival while it saves its election halts, and stays r
   await rival.propose('only a');
   await rival.stop();
   await recoverMember(local.settings('b'), yes);
-  const { save } = StateFolder.prototype;
-  const spy = vi.spyOn(StateFolder.prototype, 'save').mockImplementation(async function (image) {
-    if (this.path === local.path('b') && image.raft.vote >= 0) {
-      spy.mockRestore();
-      await local.start('a');
-      await refusalOf(local, wrong);
-    }
-    return save.call(this, image);
+  const spy = vi.spyOn(StateFolder.prototype, 'save').mockImplementation(async function (
+    this: StateFolder<MemberDurable<MachineTypes>>,
+    image: MemberDurable<MachineTypes>,
+  ) {
+    // The first save of `b` is that of its election.
+    spy.mockRestore();
+    await local.start('a');
+    await refusalOf(local, wrong);
+    expect(image.raft.vote).toBeGreaterThanOrEqual(0);
+    return this.save(image);
   });
   onTestFinished(() => spy.mockRestore());
   const b = await local.start('b');
-  const write = b.propose('lost').catch(({ code }) => code);
+  const write = b.propose('lost').catch(({ code }: RaftError) => code);
   await expect(b.stopped).rejects.toMatchObject({ code: 'HALTED', ...saying(/does not serve/) });
   expect(await write).toEqual(expect.any(String));
   await expect((await local.start('b')).propose('refused')).rejects.toMatchObject(REFUSED);

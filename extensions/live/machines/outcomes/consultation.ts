@@ -65,11 +65,29 @@ export class Consultation {
 
   /** Returns the peers that have yet to try a batch. They include one that is about to take the place of a lost voter. */
   missing(key: number): readonly NodeIndex[] {
-    const { configuration, durable, fixed } = this.port.raft();
-    const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
-    return [...new Set([...voters, ...this.port.network.heard()])].filter(
+    const { durable, fixed } = this.port.raft();
+    return [...new Set([...this.voters, ...this.port.network.heard()])].filter(
       (peer) => peer !== fixed.self && !this.peers.hasTried(peer, key, durable.term),
     );
+  }
+
+  /** Returns the voter with the highest version, among those that have a higher one or have come further than `next`. */
+  successor(next: number): NodeIndex | undefined {
+    const { version } = this.port;
+    const heard = this.port.network.heard();
+    const [best] = this.voters
+      .flatMap((id) => {
+        const report = this.peers.of(id);
+        return report === undefined || !heard.includes(id) ? [] : [{ id, ...report }];
+      })
+      .filter((peer) => peer.state !== 'suspended' && (peer.next > next || peer.version > version))
+      .toSorted((a, b) => b.version - a.version || b.next - a.next);
+    return best?.id;
+  }
+
+  private get voters(): readonly NodeIndex[] {
+    const { members } = this.port.raft().configuration;
+    return members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
   }
 
   private hasLeaderPassed({ key, term }: BatchId): boolean {

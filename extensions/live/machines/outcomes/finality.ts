@@ -10,7 +10,7 @@ export class Finality {
   private confirmed = 0;
   private needed = 0;
   /** In their order, each with the key after the last batch that it shows. */
-  private held: { readonly to: number; readonly release: Release }[] = [];
+  private readonly held: { readonly to: number; readonly release: Release }[] = [];
 
   /** Call it when the state has taken in batches that may be unconfirmed, from one key up to another. */
   onUnconfirmed(from: number, to: number): void {

@@ -53,7 +53,7 @@ it.each([2, 4])(
 
 /** Returns the follower 1 of the leader 0, which has committed but not applied entry 4, and the notices that it sends. */
 function follower(kind: 'leader' | 'follower' = 'follower') {
-  const notices: unknown[] = [];
+  const notices: { round: number }[] = [];
   const members = [0, 1].map((id) => ({ id, suffrage: 'voter' }));
   const raft = { ...stateOf(kind, 3), configuration: { members }, fixed: { self: 1 } };
   const check = new OutcomeCheck({
@@ -89,7 +89,8 @@ it.each([
     );
     expect(check.settle(batch, run)).toBe(false);
     const failures = { from: 4, to: 5, batches: [[4, [0]]] };
-    check.onNotice(0, { ...notices[0], kind: 'failures', version: 0, next: 5, state: 'running', failures });
+    const round = Number(notices[0]?.round);
+    check.onNotice(0, { kind: 'failures', round, version: 0, next: 5, state: 'running', failures });
     check.settle(batch, run);
     expect(run.failed).toEqual([0]);
   },

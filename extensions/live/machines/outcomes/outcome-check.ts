@@ -458,21 +458,9 @@ export class OutcomeCheck {
     else this.notifyLeader();
   }
 
-  /** Transfers leadership to the voter that has applied the most, or else has the highest version. */
   private handOver(): void {
-    if (this.differs) return this.port.handOver(null);
-    const { version } = this.port;
-    const heard = this.port.network.heard();
-    const [best] = this.port
-      .raft()
-      .configuration.members.filter(({ id, suffrage }) => suffrage === 'voter' && heard.includes(id))
-      .flatMap(({ id }) => {
-        const report = this.peers.of(id);
-        return report === undefined ? [] : [{ id, ...report }];
-      })
-      .filter((peer) => peer.state !== 'suspended' && (peer.next > this.next || peer.version > version))
-      .toSorted((a, b) => b.version - a.version || b.next - a.next);
-    if (best !== undefined) this.port.handOver(best.id);
+    const target = this.differs ? null : this.consultation.successor(this.next);
+    if (target !== undefined) this.port.handOver(target);
   }
 
   private report(round: number, from: number): FailureReport {

@@ -77,8 +77,7 @@ function crashAmidFailures(plan: Plan): void {
   const at = FORMED + 6 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
   plan.call(at - 3 * SECOND, CLIENT, 'write', leader, 'invalid');
-  for (let left = WRITES; left > 0; left -= 1)
-    plan.call(plan.time(at - 300 * MILLISECOND, at), CLIENT, 'write', plan.host(), 'invalid');
+  for (const host of plan.hosts) plan.call(at - 500 * MILLISECOND, host, 'keepFailing', 600);
   plan.inject(at, { kind: 'crash', node: leader, for: LONG_FAULT_END - at });
   plan.expectService(at, FAILOVER_SECONDS);
 }

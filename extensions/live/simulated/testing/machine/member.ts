@@ -113,6 +113,13 @@ export async function flood(perSecond: number, seconds: number): Promise<void> {
   check('applied-at-most-once', count <= done + unknown, problem);
 }
 
+/** Proposes one invalid command after another, for some milliseconds. */
+export async function keepFailing(ms: number): Promise<void> {
+  const command = { kind: 'invalid', key: '', value: 0 } as const;
+  for (const end = performance.now() + ms; performance.now() < end; await sleep(1))
+    await running?.propose(command).catch(() => undefined);
+}
+
 async function serve(): Promise<void> {
   await outageEnded();
   const member = await start();

@@ -13,6 +13,9 @@ import { CONTACT_SECONDS, SERVICE_SECONDS, within } from './watch.ts';
  * services outside the site's records, and checks them itself.
  */
 
+/** The number of entries with which reverted members pass the end of an intact member's log. */
+const OVERWRITES = 80;
+
 /** The correct steps of an operator, with which a mistake begins and ends. */
 export interface Steps {
   readonly site: Site;
@@ -80,7 +83,7 @@ export async function recoverAll(steps: Steps): Promise<void> {
 /** Reverts disks. Once an intact member runs, nobody may serve without a write. */
 export async function revert(
   steps: Steps,
-  { count, lead, kills }: Extract<Action, { kind: 'revert' }>,
+  { count, lead, kills, compacts }: Extract<Action, { kind: 'revert' }>,
 ): Promise<void> {
   const { site } = steps;
   const hosts = await servingHosts(site);
@@ -97,8 +100,10 @@ export async function revert(
   await steps.stop(namesOf(hosts), kills);
 
   for (const [at, { name }] of reverted.entries()) await run(name, 'replaceFolder', images[at] ?? {});
-  const start = ({ name, service }: Host) => run(name, 'start', service, true, site.version);
+  const start = ({ name, service }: Host) => run(name, 'start', { ...service, compacts }, true, site.version);
   await Promise.all(reverted.map(start));
+  for (let left = compacts && count > 1 ? OVERWRITES : 0; left > 0; left -= 1)
+    await read(hosts[0]?.name ?? '');
   await sleep(1000 * lead);
   await Promise.all(intact.map(start));
   await sleep(1000 * CONTACT_SECONDS);
@@ -110,7 +115,8 @@ export async function revert(
       `${machine} reads ${value} after ${acknowledged} was acknowledged`,
     );
   };
-  await Promise.all(namesOf(hosts).map(expectWrites));
+  // Copies that have discarded their logs cannot tell, so the intact member halts in their place.
+  await Promise.all(namesOf(compacts ? intact : hosts).map(expectWrites));
   await Promise.all(hosts.map(({ name }) => run(name, 'stop')));
   for (const { name } of reverted) site.hosts.delete(name);
   await steps.recover({ kind: 'recover', on: kept.name, namesLast: false, isDamaged: false });

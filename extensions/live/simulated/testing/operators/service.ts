@@ -26,6 +26,8 @@ export interface Service {
   readonly name: string;
   /** The machine of each member that the settings name, including this one. */
   readonly machines: Readonly<Record<string, string>>;
+  /** Whether a member of `lockstep/raft` keeps only a few entries. Default: false. */
+  readonly compacts?: boolean;
 }
 
 /** The response to a compare-and-set of the cluster's only key. */

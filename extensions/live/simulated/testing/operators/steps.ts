@@ -42,8 +42,14 @@ export type Action =
   | { readonly kind: 'try-backup'; readonly losesLinks: boolean }
   /** Recovers all members of the serving cluster, and starts them together. */
   | { readonly kind: 'recover-all' }
-  /** Reverts some disks of the serving cluster while it is off. Those members start `lead` seconds before the others. */
-  | { readonly kind: 'revert'; readonly count: number; readonly lead: number; readonly kills: boolean }
+  /** Reverts some disks of the serving cluster while it is off. Those members start `lead` seconds before the others, and meanwhile write and compact their logs if `compacts`. */
+  | {
+      readonly kind: 'revert';
+      readonly compacts: boolean;
+      readonly count: number;
+      readonly lead: number;
+      readonly kills: boolean;
+    }
   | { readonly kind: 'clock'; readonly on: string; readonly minutes: number };
 
 /** An action, and the seconds until the next one. */
@@ -157,6 +163,7 @@ class Drawing {
           { kind: 'recover-all' },
           {
             kind: 'revert',
+            compacts: random.chance(0.4),
             count: random.pick([1, 2, 2]),
             lead: random.pick([0, 6]),
             kills: random.chance(0.5),

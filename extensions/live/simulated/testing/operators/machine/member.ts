@@ -30,7 +30,10 @@ const machineOf = (version: number): typeof keyValueMachine => ({
 serveShell({
   async start(service, join, log, version) {
     // Fewer heartbeats make a run cheaper.
-    const raft = { heartbeatInterval: '300ms' } as const;
+    const raft = {
+      heartbeatInterval: '300ms',
+      ...(service.compacts === true && { snapshotThreshold: 5, trailingLogs: 1 }),
+    } as const;
     const member = await startMember({
       ...settingsOf(service),
       machine: machineOf(version),
