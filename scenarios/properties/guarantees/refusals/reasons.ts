@@ -122,7 +122,10 @@ export function operatorReasons(
       return [[OCCUPIED, record.wasOccupied(leader, from)]];
     case 'NOT_CAUGHT_UP':
       return [
-        ['a member that is catching up', suffrage === 'staging'],
+        [
+          'a member that is catching up',
+          suffrage === 'staging' || (target !== null && record.wasStaging(target, from)),
+        ],
         [OCCUPIED, record.wasOccupied(leader, from)],
         [
           'a member that cannot respond',

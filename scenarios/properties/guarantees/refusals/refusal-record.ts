@@ -39,6 +39,8 @@ export class RefusalRecord implements ClusterMonitor {
   private readonly settings = new Map<number, string>();
   /** By node: the true time of the last step before or after which it was occupied. */
   private readonly occupiedAt: Micros[] = [];
+  /** By member: the true time at which a leader last replaced a configuration in which it was catching up. */
+  private readonly stagingUntil: Micros[] = [];
 
   constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -74,6 +76,10 @@ export class RefusalRecord implements ClusterMonitor {
     const started = before === undefined ? asController(after)?.fixed.settings : undefined;
     if (started !== undefined) this.settings.set(node, `${started.version} ${started.discovery.deployment}`);
     if (isOccupied(asMember(before)) || isOccupied(asMember(after))) this.occupiedAt[node] = this.view.now;
+    const was = asMember(before);
+    if (was?.role.kind !== 'leader' || was.configuration === asMember(after)?.configuration) return;
+    for (const { id, suffrage } of was.configuration.members)
+      if (suffrage === 'staging') this.stagingUntil[id] = this.view.now;
   }
 
   onRequest(node: number, _id: number, body: Request): void {
@@ -100,6 +106,11 @@ export class RefusalRecord implements ClusterMonitor {
   /** Returns whether the node has had a transfer, an uncommitted change or a full queue since the true time `from`. */
   wasOccupied(node: number, from: Micros): boolean {
     return (this.occupiedAt[node] ?? -Infinity) >= from || isOccupied(asMember(this.view.state(node)));
+  }
+
+  /** Returns whether a member that may no longer be catching up has done so since the true time `from`. */
+  wasStaging(member: number, from: Micros): boolean {
+    return (this.stagingUntil[member] ?? -Infinity) >= from;
   }
 
   /** Returns whether a fault or the scenario's network can have lost or delayed a response since the true time `from`. */
