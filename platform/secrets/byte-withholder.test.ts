@@ -56,6 +56,11 @@ it('leaves no character of a secret that lies across two segments', () => {
   }
 });
 
+it('withholds a segment that cuts a secret, although the rest is sent later', () => {
+  const [sent] = stored(eventsOf(`key: ${SECRET.slice(0, 3)}`, 2));
+  expect(JSON.stringify(sent)).not.toContain(SECRET.slice(0, 3));
+});
+
 it('lets a replay compare the size of withheld data', () => {
   const events = eventsOf('\0\0\0\0', 2);
   const recorded = stored(events);

@@ -42,6 +42,7 @@ const placeOf = ({ connection, to, at = 0 }: Packet, offset = 0): string =>
 /** Whether masking each packet alone finds all secrets: the data is text, and no secret lies across two packets. */
 function isSearchable(write: readonly Packet[], data: string): boolean {
   if (CONTROL.test(data) || !isUtf8(Buffer.from(data, 'latin1'))) return false;
+  if (knownSecrets().masker.isHiddenIn(data)) return false;
   return write.length === 1 || maskInput(data) === write.map((each) => maskInput(each.data)).join('');
 }
 

@@ -62,6 +62,7 @@ export const FORMS: ReadonlyMap<string, (secret: string) => string> = new Map([
   ['buffer', (text) => hex(text).replace(/..(?!$)/g, '$& ')],
   ['bytes', (text) => Buffer.from(text).join(',')],
   ['list', (text) => Buffer.from(text).join(', ')],
+  ['column', (text) => Array.from(Buffer.from(text), (byte) => String(byte).padStart(3)).join('')],
   // Like `JSON.stringify` for a `Uint8Array`.
   ['indexed', (text) => JSON.stringify(new TextEncoder().encode(text)).slice(1, -1)],
   ['base64', (text) => base64(text, 0, 'base64')],

@@ -101,6 +101,25 @@ it('replaces a fragment that is unlike a word in the middle of a sentence', () =
   );
 });
 
+const LONG = Buffer.from(`Bearer ${TOKEN} of the shop`);
+const rows = (width: number, gap: string): string =>
+  LONG.toString('hex')
+    .replace(new RegExp(`.{1,${width}}`, 'g'), `$&${gap}`)
+    .replace(/.{20,30} /g, '00000000: $&\n');
+
+it.each([
+  ['an inspected Uint8Array', inspect(new Uint8Array(LONG))],
+  ['an array in colours', inspect([...LONG], { colors: true })],
+  ['indented JSON', JSON.stringify(LONG, null, 2)],
+  ['JSON of a Uint8Array', JSON.stringify(new Uint8Array(LONG))],
+  ['a hex dump', rows(2, ' ')],
+  ['a hex dump in pairs', rows(4, ' ')],
+])('replaces each byte of a secret in %s', (_, text) => {
+  const masked = masker.mask(text, 'edges');
+  expect(masked.match(/\(\(secret:TOKEN:/g)).toHaveLength(TOKEN.length);
+  expect(unmask(masked, CURRENT)).toBe(text);
+});
+
 it('keeps a text that only resembles a part of a secret', () => {
   const own = new Masker([{ name: 'PASS', value: 'deliver-the-password-1' }]);
   for (const text of ['deliver', 'will deliver-the goods', 'enter the-password now'])
@@ -115,7 +134,7 @@ it('keeps the marker of a variable that is not set', () => {
 
 const piece = fc
   .tuple(
-    fc.constantFrom(...Object.values(ENCODINGS)),
+    fc.constantFrom(...Object.values(ENCODINGS), (secret: string) => inspect([...Buffer.from(secret)])),
     fc.constantFrom(KEY, TOKEN),
     fc.nat(60),
     fc.nat(60),

@@ -1,4 +1,6 @@
 import { FORMS } from './forms.ts';
+import { HiddenSecrets } from './hidden-secrets.ts';
+import { findPrintedBytes } from './printed-bytes.ts';
 import { SecretFinder, isWhole } from './secret-finder.ts';
 import type { Cuts, Occurrence, Secret } from './secret-finder.ts';
 import { SIGNED_TOKENS } from './signatures.ts';
@@ -54,6 +56,7 @@ export class Masker {
   readonly isEmpty: boolean;
   private readonly secrets: readonly Secret[];
   private readonly finder: SecretFinder;
+  private hidden: HiddenSecrets | undefined;
   /** The name of the secret that has made a signature, or null if none has. */
   private readonly signers = new Map<string, string | null>();
 
@@ -66,8 +69,24 @@ export class Masker {
   /** Returns a text without secrets. Markers that it already has stay as they are. */
   mask(text: string, cuts: Cuts): string {
     if (this.isEmpty || text.length < MIN_TEXT_LENGTH) return text;
-    const masked = this.maskFound(text, cuts);
+    const masked = this.maskFound(cuts === 'edges' ? this.withoutPrintedBytes(text) : text, cuts);
     return cuts === 'edges' ? this.withoutBeginnings(masked) : masked;
+  }
+
+  /** Whether a packet cuts a secret, or has one under the mask of a WebSocket frame. Nothing of it may then be shown. */
+  isHiddenIn(packet: string): boolean {
+    return (this.hidden ??= new HiddenSecrets(this.secrets)).areIn(packet);
+  }
+
+  private withoutPrintedBytes(text: string): string {
+    return mapPieces(text, (piece) => {
+      let [masked, at] = ['', 0];
+      for (const { start, end, name, form, from } of findPrintedBytes(piece, this.secrets)) {
+        masked += `${piece.slice(at, start)}${MARKER_START}${name}:${form}:${from}-${from + end - start}))`;
+        at = end;
+      }
+      return masked + piece.slice(at);
+    });
   }
 
   private maskFound(text: string, cuts: Cuts): string {

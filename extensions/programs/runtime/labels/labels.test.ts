@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { useSecretsOf } from '../../../../platform/secrets/secrets.ts';
 import { programLabels } from './labels.ts';
 
 const data = (text: string, fields = {}) => ({
@@ -72,6 +73,7 @@ it.each([
   ['4 bytes', data('\x82\x02He')],
   [`a WebSocket message "${'a'.repeat(80)}…"`, data(`\x81\x7d${'a'.repeat(125)}`)],
   [`128 bytes "…~${'a'.repeat(78)}…"`, data(`\x81\x7e${'a'.repeat(126)}`)],
+  ['12 bytes', data('\x81\x90maskcut it')],
   ['a WebSocket message ""', data('\x81\x80mask')],
   ['the rest of a message', data('x GET / HTTP/1.1 200 OK')],
   ['PUT / total 5 12', data('PUT / HTTP/1.1\r\n\r\n total 5\r\n12\r\n')],
@@ -111,6 +113,13 @@ it('describes a packet whose bytes a trace has withheld by the stored text', () 
   expect(programLabels.message?.(packet)).toBe('200 OK …');
   expect(programLabels.isRoutine?.(packet)).toBe(false);
   expect(programLabels.isAnswer?.(packet)).toBe(true);
+});
+
+it('gives only the size of a piece that ends in the middle of a secret', () => {
+  vi.stubEnv('SHOP_TOKEN', 'Zq7x-K2m');
+  useSecretsOf(import.meta.dirname);
+  onTestFinished(() => void [vi.unstubAllEnvs(), useSecretsOf(process.cwd())]);
+  expect(programLabels.message?.(data('key Zq7x-'))).toBe('9 bytes');
 });
 
 it('unmasks a long WebSocket message, so that a secret in it can be found', () => {

@@ -1,3 +1,4 @@
+import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 import type { ReportFormatters } from '../../../../sim/index.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
 import { formatMongoMessage } from '../../databases/mongodb/commands.ts';
@@ -212,6 +213,7 @@ function formatData(bytes: string, to: Side, requestLine: string | undefined, se
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
   if (frame !== null) return `a WebSocket message ${quote(frame)}`;
   const sent = Buffer.from(bytes, 'latin1');
+  if (MASKED_TEXT_FRAME.test(bytes) || knownSecrets().masker.isHiddenIn(bytes)) return `${sent.length} bytes`;
   if (isHandshake(sent)) {
     // The first request travels with the end of the handshake.
     const request = afterHandshake(sent);
@@ -238,6 +240,9 @@ function formatData(bytes: string, to: Side, requestLine: string | undefined, se
   const text = readableParts(data);
   return text === '…' ? `${sent.length} bytes` : `${sent.length} bytes ${quote(text)}`;
 }
+
+/** Matches the start of a client's WebSocket message. Its masked bytes mean nothing to a reader, but could be unmasked. */
+const MASKED_TEXT_FRAME = /^\x81[\x80-\xff]/;
 
 /** Control characters and invalid UTF-8. */
 const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/;
