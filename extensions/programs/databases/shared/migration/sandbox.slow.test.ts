@@ -1,12 +1,13 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { build } from 'esbuild';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { openGateway } from './gateway.ts';
 import { Sandbox } from './sandbox.ts';
@@ -86,6 +87,45 @@ it.each([true, false])(
       expect((await run(sandbox, [client, String(port)])).failure).toBe(expected);
     }, useLandlock),
 );
+
+/** Runs a program as on a kernel that has no seccomp filters. */
+const WITHOUT_SECCOMP = `
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+int main(int count, char **args) {
+  struct sock_filter steps[] = {
+      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_prctl, 0, 3),
+      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 16), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, PR_SET_SECCOMP, 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | 22), BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+  struct sock_fprog filter = {6, steps};
+  prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+  return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) || execv(args[1], args + 1);
+}`;
+
+it('runs nothing on a kernel that cannot confine a statically linked program', async () => {
+  const [launcher, folder] = [join(root, 'without-seccomp'), mkdtempSync(join(root, 'm'))];
+  execFileSync('gcc', ['-x', 'c', '-o', launcher, '-'], { input: WITHOUT_SECCOMP });
+  const { outputFiles } = await build({
+    stdin: {
+      contents: `import { Sandbox } from './sandbox.ts';
+        new Sandbox(${JSON.stringify(folder)}, { port: ${decoyPort}, socket: '' })
+          .run({ argv: ['touch', 'ran'], cwd: ${JSON.stringify(folder)}, env: process.env, timeoutMs: 30000 })
+          .catch(({ message }) => console.log(message));`,
+      resolveDir: import.meta.dirname,
+    },
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'esm',
+  });
+  writeFileSync(join(folder, 'run.mjs'), outputFiles[0].text);
+  const { stdout } = await promisify(execFile)(launcher, [process.execPath, join(folder, 'run.mjs')]);
+  expect(stdout).toContain('this kernel has no seccomp filters');
+  expect(existsSync(join(folder, 'ran'))).toBe(false);
+});
 
 it('gives sandboxed processes the same time and random numbers in each run, and different ones once its clock has advanced', async () => {
   const code = `const c = require('crypto');

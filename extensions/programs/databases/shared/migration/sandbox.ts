@@ -29,11 +29,11 @@ const START_MICROS = (START_OF_RUN - 3_600_000) * 1000;
 const MAX_OUTPUT_CHARS = 4000;
 
 /**
- * A shell script that runs "$@" only if the preloaded library is active. It kills the process group when
+ * A shell script that runs "$@" only if the preloaded library and a filter of the kernel are active. It kills the process group when
  * standard input closes, which also happens when Lockstep is killed.
  */
 const WRAPPER = `
-[ "$(od -An -j${CONFINEMENT} -N1 -tu1 "$LOCKSTEP_MIGRATION")" -gt 0 ] || exit
+case $(od -An -j${CONFINEMENT} -N1 -tu1 "$LOCKSTEP_MIGRATION") in *[12]) ;; *) exit ;; esac
 exec 9<&0 </dev/null
 (read -r line <&9; kill -KILL 0) >/dev/null 2>&1 3<&- 4<&- &
 exec "$@" 9<&-`;
@@ -170,7 +170,7 @@ export class Sandbox {
   /**
    * Runs a process in the sandbox until it exits or times out.
    *
-   * @throws {ProgramError} if the library cannot be loaded, in which case nothing was run
+   * @throws {ProgramError} if the library cannot be loaded or the kernel has no seccomp, in which case nothing was run
    */
   async run({
     argv,
@@ -222,6 +222,11 @@ export class Sandbox {
     if (this.confinement === null)
       throw new ProgramError(
         `the command was not run: the library that keeps it from other databases cannot be loaded from ${this.env['LD_PRELOAD']}. Set TMPDIR to a folder that allows executables. ${output.trim()}`,
+        null,
+      );
+    if (this.confinement === 'library')
+      throw new ProgramError(
+        "the command was not run: this kernel has no seccomp filters, which keep statically linked tools from other databases. If this is an emulated container, use an image for the machine's own processor.",
         null,
       );
     return { failure, exitCode: child.exitCode, wasIdle, output: output.trim() };
