@@ -169,6 +169,15 @@ it('sends keyspace notifications with the number of the original', async () => {
   expect(await hub.finish()).toEqual([expect.stringMatching(/: CONFIG SET$/)]);
 });
 
+it("warns of a job in an original queue, but not of its idle worker's keys", async () => {
+  const hub = new OpenHub('redis', server.port);
+  await (await connect(await hub.port())).run('get a');
+  await (
+    await connect(server.port)
+  ).run('set bull:mail:stalled-check 1; hset bull:mail:meta version 5; lpush bull:mail:wait 1');
+  expect(await hub.finish()).toEqual([expect.stringContaining('(bull:mail:wait)')]);
+});
+
 it('warns of changed keys of the original, but not of one that has expired on time', async () => {
   const direct = await connect(server.port);
   await direct.run('set brief 1 ex 1000; set long 1 ex 9000; mset deleted 1 changed 1 same 1');

@@ -43,6 +43,9 @@ for at, key in ipairs(redis.call('KEYS', '*')) do
 end
 return found`;
 
+/** An idle worker of Bull or BullMQ renews these keys of its queue. They hold no job. */
+const WORKER_KEY = /^[^:]+:.+:stalled-check$|^\{?bull\}?:[^:]+:(?:meta|stalled|marker)$/;
+
 /** Returns a function that reads the checksums of a database. A key that has expired on time still counts as present. */
 export function checksumReader(session: RedisSession, index: number): () => Promise<Checksums> {
   let known: readonly { readonly key: string; readonly hash: string; readonly expiresAt: number }[] = [];
@@ -57,7 +60,7 @@ export function checksumReader(session: RedisSession, index: number): () => Prom
       ...known.filter(({ expiresAt }) => expiresAt <= Date.now()),
       ...found.map(([key, hash, ttl]) => ({ key, hash, expiresAt: ttl === -1 ? Infinity : now + ttl })),
     ];
-    return new Map(known.map(({ key, hash }) => [key, hash]));
+    return new Map(known.flatMap(({ key, hash }) => (WORKER_KEY.test(key) ? [] : [[key, hash]])));
   };
 }
 
