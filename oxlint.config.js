@@ -69,7 +69,7 @@ const ALLOWED_IMPORTS = {
       'extensions/programs',
       'extensions/check/experiments',
     ],
-    packages: ['esbuild', 'escape-string-regexp', 'yaml'],
+    packages: ['esbuild', 'escape-string-regexp', 'shell-quote', 'yaml'],
     node: true,
   },
   'extensions/check/experiments': {

@@ -1,7 +1,8 @@
 import type { Channel } from './messages/channel.ts';
 import type { AgentSettings, HubApi, Identity } from './messages/messages.ts';
-import type { Memory } from './effects/memory.ts';
+import type { Seal } from './effects/seal.ts';
 import type { Isolation } from './isolation.ts';
+import type { OwnServers } from './own-servers.ts';
 import type { PendingWork } from './pending-work.ts';
 
 /** The state and the connections that all parts of an agent share. */
@@ -10,7 +11,8 @@ export interface Agent {
   readonly identity: Identity;
   readonly hub: Channel<HubApi>;
   readonly isolation: Isolation;
-  readonly memory: Memory;
+  readonly seal: Seal;
+  readonly servers: OwnServers;
   readonly work: PendingWork;
 }
 

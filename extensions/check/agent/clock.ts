@@ -10,7 +10,7 @@ const realNow = performance.now.bind(performance);
 /**
  * A timer counts as a deadline only from this delay upwards. Shorter timers are assumed to be the service's own work.
  */
-export const MIN_DEADLINE_MS = 200;
+const MIN_DEADLINE_MS = 200;
 /** A timer that a watched request sets with at least this delay does not fire until the experiments are over. */
 const MIN_POSTPONED_MS = 20;
 /** MongoDB's driver waits this long after a broken connection before it checks the server again, in this function. */
@@ -18,12 +18,6 @@ const MONGODB_RECHECK = { ms: 500, caller: /\/node_modules\/mongodb\/lib\/\S+ _?
 const RUNNER_FILE = /\/(?:mocha\/lib|@vitest\/runner|vitest\/dist)\//;
 /** The number of stack frames that is enough to find the direct caller of a clock, below the agent's own frames. */
 const CLOCK_FRAMES = 8;
-
-/** The timers that do not fire during a pause. */
-export const postponable = new WeakSet<object>();
-
-/** The callback that the user's code has given, by the function that postpones it. */
-export const givenCallbacks = new WeakMap<object, unknown>();
 
 /** A monotonic time in milliseconds, which tests cannot fake. */
 export function now(): number {
@@ -114,17 +108,14 @@ export class RunnerClock {
     // NaN equals nothing, so a timer that starts or expires during a pause always restarts.
     const mark = (): number => (this.depth > 0 ? NaN : this.pauses);
     let startedAfter = mark();
-    const fireOrRestart = (): void => {
+    const timer = original(() => {
       if (startedAfter === mark()) {
         Reflect.apply(callback, timer, rest);
         return;
       }
       startedAfter = mark();
       timer.refresh();
-    };
-    givenCallbacks.set(fireOrRestart, callback);
-    const timer = original(fireOrRestart, delay) as NodeJS.Timeout;
-    postponable.add(timer);
+    }, delay) as NodeJS.Timeout;
     return timer;
   }
 }

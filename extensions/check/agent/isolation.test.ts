@@ -3,18 +3,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import { now } from './clock.ts';
 import { Isolation } from './isolation.ts';
 
-it("recognises the tests' servers only on this machine", () => {
-  const isolation = new Isolation();
-  for (const port of [80, '/socket']) isolation.addServer({ port, isHttp: true });
-  const own = ['localhost', '127.0.0.1', '0.0.0.0', '::', '::1', '::ffff:127.0.0.1'];
-  expect(
-    [...own, 'localhost.invalid', 'not-localhost', '192.0.2.1'].filter((host) =>
-      isolation.ownServerAt({ host, port: 80 }),
-    ),
-  ).toEqual(own);
-  expect(isolation.ownServerAt({ path: '/socket' })).toEqual({ port: '/socket', isHttp: true });
-});
-
 it('settles as soon as no foreign connection is active', async () => {
   const isolation = new Isolation();
   let samples = 0;

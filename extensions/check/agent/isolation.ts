@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { Address, OwnServer } from './messages/messages.ts';
+import type { Address } from './messages/messages.ts';
 import { now, sleep } from './clock.ts';
 import { contexts } from './context.ts';
 
@@ -9,7 +9,6 @@ import { contexts } from './context.ts';
  */
 export const ISOLATED_VARIABLE = 'LOCKSTEP_IN_PLACE_ISOLATED';
 
-const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?|::ffff:127\.[\d.]+)$/;
 const QUIET_MS = 20;
 const MAX_SETTLE_MS = 1500;
 /** A process that writes for longer than this, as one with a busy log does, is not waited for. */
@@ -22,30 +21,25 @@ export interface ForeignConnection {
   protocol: 'unknown' | 'http' | 'http2' | 'smtp' | 'other';
   /** Whether the connection has been diverted to Lockstep's mail server, which discards all mail. */
   readonly isDiverted: boolean;
+  /** Whether the seal keeps the tests from this server too. */
+  readonly isSealedOff: boolean;
   /** The time of the last write or read, in monotonic milliseconds. */
   activeAt: number;
   awaitsReply: boolean;
 }
 
-/** Decides which code is kept from the world outside the tests, so that no mail or payment is repeated, and no file is changed. */
+/** Decides which code belongs to an experiment. It is kept even from the tests' files, and from the servers that the user allows. */
 export class Isolation {
   readonly connections = new Map<Socket, ForeignConnection>();
   /** The addresses of the servers that have sent an SMTP greeting. */
   readonly mailServers = new Set<string>();
-  private readonly ownServers = new Map<number | string, OwnServer>();
   /** The name of the folder to which the files of experiments are diverted. The processes of a workspace share it. */
   layer = process.env[ISOLATED_VARIABLE] ?? String(process.pid);
   /** Whether other tests go on in this process during experiments, or their runner does. */
   runsOtherTests: () => boolean = () => false;
-  /** Whether the running code belongs to a background job that experiments may have left work for. */
-  private readonly isInSuspectJob: () => boolean;
   private isOn = process.env[ISOLATED_VARIABLE] !== undefined;
   /** The time at which a file was last opened or written for the tests, in monotonic milliseconds. */
   private fileUsedAt = -Infinity;
-
-  constructor(isInSuspectJob = (): boolean => false) {
-    this.isInSuspectJob = isInSuspectJob;
-  }
 
   /** Whether experiments are running. */
   get isActive(): boolean {
@@ -57,12 +51,12 @@ export class Isolation {
     return this.isOn || this.isCausedByExperiment;
   }
 
-  /** Whether an experiment has caused the running code, or may have left it its work. */
+  /** Whether an experiment has caused the running code. */
   get isCausedByExperiment(): boolean {
-    return contexts.getStore()?.isCopy === true || this.isInSuspectJob();
+    return contexts.getStore()?.isCopy === true;
   }
 
-  /** Whether the files, datagrams and signals of the running code are kept from the real ones. */
+  /** Whether the files, datagrams and signals of the running code count as an experiment's. */
   get divertsEffects(): boolean {
     return (this.isOn && !this.runsOtherTests()) || this.isCausedByExperiment;
   }
@@ -71,22 +65,11 @@ export class Isolation {
     this.fileUsedAt = now();
   }
 
-  addServer(server: OwnServer): void {
-    this.ownServers.set(server.port, server);
-  }
-
-  /** The server at an address, if a process of the tests has started it. */
-  ownServerAt(address: Address): OwnServer | undefined {
-    if ('path' in address) return this.ownServers.get(address.path);
-    return LOOPBACK.test(address.host) ? this.ownServers.get(address.port) : undefined;
-  }
-
   /**
-   * Waits for at least `minMs`, and until the foreign connections and the files are idle, because a request may still be
+   * Waits until the foreign connections and the files are idle, because a request may still be
    * sending a mail or storing an upload after its response.
    */
-  async settle(minMs = 0): Promise<void> {
-    if (minMs > 0) await sleep(minMs);
+  async settle(): Promise<void> {
     const began = now();
     const isWriting = (): boolean => now() - this.fileUsedAt < QUIET_MS && now() - began < MAX_WRITING_MS;
     const isBusy = ({ awaitsReply, activeAt }: ForeignConnection): boolean =>
@@ -102,13 +85,14 @@ export class Isolation {
   begin(): void {
     this.isOn = true;
     process.env[ISOLATED_VARIABLE] = this.layer;
-    for (const [socket, { protocol }] of this.connections)
-      if (protocol === 'smtp' || protocol === 'http2') socket.destroy();
+    for (const [socket, { protocol, isSealedOff }] of this.connections)
+      if (!isSealedOff && (protocol === 'smtp' || protocol === 'http2')) socket.destroy();
   }
 
   end(): void {
     this.isOn = false;
     delete process.env[ISOLATED_VARIABLE];
-    for (const [socket, { isDiverted }] of this.connections) if (isDiverted) socket.destroy();
+    for (const [socket, { isDiverted, isSealedOff }] of this.connections)
+      if (isDiverted && !isSealedOff) socket.destroy();
   }
 }

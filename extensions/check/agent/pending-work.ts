@@ -79,18 +79,15 @@ export class PendingWork {
     this.unanswered.delete(socket);
   }
 
-  /** Whether these requests have nothing in progress, and no timer that is due in time, apart from the `ignored` ones. */
-  async isIdle({ requests, since, withinMs }: IdleQuery, ignored?: WeakSet<object>): Promise<boolean> {
+  /** Whether these requests have nothing in progress, and no timer that is due in time. */
+  async isIdle({ requests, since, withinMs }: IdleQuery): Promise<boolean> {
     // Replies that have arrived together with the query are handled first.
     await new Promise((resolve) => contexts.run(undefined, () => defer(resolve)));
     for (const [id, { request }] of this.resources) if (request < since) this.resources.delete(id);
     const deadline = now() + withinMs;
     return (
       ![...this.awaited.values()].some((request) => requests.includes(request)) &&
-      ![...this.resources.values()].some(
-        (work) =>
-          requests.includes(work.request) && ignored?.has(work.resource) !== true && isDue(work, deadline),
-      )
+      ![...this.resources.values()].some((work) => requests.includes(work.request) && isDue(work, deadline))
     );
   }
 }

@@ -1,16 +1,13 @@
-import { EventEmitter } from 'node:events';
 import { Server as HttpServer } from 'node:http';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { Server as HttpsServer } from 'node:https';
 import type { Exchange, HubApi, RequestLine } from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
-import { now, postponable, sleep } from './clock.ts';
+import { sleep } from './clock.ts';
 import { contexts, liveContext, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { dispatchIn, intercepted, takeHeader } from './copy-server.ts';
 import type { Application, CopyServer, Dispatch } from './copy-server.ts';
-import type { UndoneCollections } from './effects/undone-collections.ts';
-import type { UndoneRecords } from './effects/undone-records.ts';
 import { markEndHooks } from './end-hooks.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
@@ -21,9 +18,6 @@ import { patternOf, watchExpress } from './route-patterns.ts';
 
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
 export const MAX_RESPONSE_MS = 300;
-/** Experiments wait this long for the work that follows a response. */
-const MAX_LATE_WORK_MS = 500;
-const POLL_MS = 5;
 
 /**
  * A completed request of the tests, with its response and its application. It is null if the request cannot be copied.
@@ -37,15 +31,8 @@ export type Completion =
 /** Reports the requests of the tests to the hub, and holds their responses while it reads the data or experiments. */
 export class Requests {
   /** The parts of the agent that experiments need. A recording has none, and so can also wait for the end of a stream. */
-  readonly experiments: {
-    readonly copies: CopyServer;
-    readonly work: PendingWork;
-    readonly collections: UndoneCollections;
-    readonly records: UndoneRecords;
-  } | null;
+  readonly experiments: { readonly copies: CopyServer; readonly work: PendingWork } | null;
   readonly routes = new RegisteredRoutes();
-  /** The id of the last request whose response has been held. */
-  private held: number | null = null;
   private readonly hub: Pick<HubApi, 'begin' | 'end'>;
 
   constructor(hub: Requests['hub'], experiments: Requests['experiments'] = null) {
@@ -63,17 +50,6 @@ export class Requests {
         contexts.run(undefined, () => this.intercept(request, response, dispatch, holdInSocket));
         return true;
       });
-  }
-
-  /** Lets the request whose response is held finish what it has begun, because its effects would be diverted later. */
-  async finishHeld(): Promise<void> {
-    const { held, experiments } = this;
-    if (held === null || experiments === null) return;
-    for (const end = now() + MAX_LATE_WORK_MS; now() < end; await sleep(POLL_MS))
-      if (
-        await experiments.work.isIdle({ requests: [held], since: held, withinMs: end - now() }, postponable)
-      )
-        return;
   }
 
   /** Intercepts a request before it reaches an application, so that its response can be held. */
@@ -115,7 +91,6 @@ export class Requests {
         const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(onStream)));
         response.once('close', () => resolve(null));
         response.once('finish', () => {
-          this.experiments?.records.addHandlers(handlersOf(request, socket));
           resolve({
             request: sent(),
             status: response.statusCode,
@@ -138,12 +113,11 @@ export class Requests {
     line: RequestLine,
     run: (context: RequestContext | null) => Promise<Completion>,
   ): Promise<void> {
-    const { copies, work, collections } = this.experiments ?? {};
+    const { copies, work } = this.experiments ?? {};
     const { id, isWatched } = await this.hub.begin(line);
     const context = newContext(id, false, `${line.method} ${line.path}`);
     let exchange: Exchange | null = null;
-    const trackers = isWatched ? [work, ...(line.method === 'GET' ? [] : [collections])] : [];
-    for (const tracker of trackers) tracker?.start();
+    if (isWatched) work?.start();
     try {
       const completion = await run(isWatched ? context : null);
       if (completion === null) return;
@@ -158,10 +132,9 @@ export class Requests {
         foreignServer: context.foreignServer,
       };
     } finally {
-      if (isWatched) this.held = id;
       await this.hub.end({ id, exchange });
       context.isOver = true;
-      for (const tracker of trackers) tracker?.stop();
+      if (isWatched) work?.stop();
     }
   }
 }
@@ -176,16 +149,6 @@ export function collectRequest(request: IncomingMessage): () => Exchange['reques
     return push(...args);
   });
   return () => ({ method, path, headers, body: Buffer.concat(received).toString('latin1') });
-}
-
-/** Returns the functions of a request's route in Express, and the listeners of its server. */
-function handlersOf(request: IncomingMessage, socket: unknown): readonly unknown[] {
-  const layers: unknown = (request as { route?: { stack?: unknown } }).route?.stack;
-  const server: unknown = Reflect.get(Object(socket) as object, 'server');
-  return [
-    ...(Array.isArray(layers) ? layers.map((layer: { handle?: unknown }) => layer.handle) : []),
-    ...(server instanceof EventEmitter ? server.listeners('request') : []),
-  ];
 }
 
 function definedHeaders(headers: IncomingHttpHeaders = {}): Exchange['request']['headers'] {

@@ -3,6 +3,7 @@ import { AgentProcess, COPY_ID, REQUEST_ID } from '../in-place/testing/agent-pro
 import type { Tools } from '../in-place/testing/agent-tools.ts';
 import { eventually } from '../in-place/testing/eventually.ts';
 import { recordingServer } from '../in-place/testing/recording-server.ts';
+import { OwnServers } from './own-servers.ts';
 
 const tests = new AgentProcess({
   files: {
@@ -191,7 +192,7 @@ describe('a server of the tests', () => {
     'is reached by copies, and gets their context if it serves HTTP: %s',
     async (isHttp) => {
       const { port } = await echoServer();
-      await tests.agent.call('addServers', [{ port, isHttp }]);
+      new OwnServers(tests.settings.serverFolder).add({ port, isHttp });
       const marked = (context: string) =>
         isHttp ? `GET / HTTP/1.1\r\nx-lockstep-context: ${context}\r\n\r\n` : GET;
       expect({
@@ -221,7 +222,7 @@ describe('a server of the tests', () => {
 
   it('keeps a copy busy until the connection closes', async () => {
     const { port } = await recordingServer(() => undefined);
-    await tests.agent.call('addServers', [{ port, isHttp: false }]);
+    new OwnServers(tests.settings.serverFolder).add({ port, isHttp: false });
     const isIdle = () => tests.agent.isIdle({ requests: [COPY_ID], since: COPY_ID, withinMs: 0 });
     await tests.paused('service', async () => {
       await tests.copy(

@@ -18,7 +18,6 @@ import { callerFiles, callerNames, locate } from './stacks.ts';
 
 const MAIL_PORTS = [25, 587, 1025, 2525];
 const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
-const REDIS_PUBLISH = /^\*3\r\n\$\d\r\ns?publish\r/i;
 const MAX_REQUEST_LINE = 8192;
 /** The field of the command with which MongoDB's driver monitors a server. No request waits for its reply. */
 const MONGODB_HEARTBEAT = 'maxAwaitTimeMS';
@@ -36,7 +35,7 @@ interface Outgoing {
   context: RequestContext | undefined;
 }
 
-/** Redirects database connections through the hub, and keeps experiments from reaching foreign servers. */
+/** Redirects database connections through the hub, and keeps experiments and sealed processes from reaching foreign servers. */
 export class Sockets {
   private readonly agent: Agent;
   private readonly crashes: CrashGuard;
@@ -81,14 +80,17 @@ export class Sockets {
       port: typeof address === 'string' ? address : address.port,
       isHttp: server instanceof HttpServer,
     };
-    this.agent.isolation.addServer(own);
+    this.agent.servers.add(own);
     void this.agent.hub.call('listening', own);
   }
 
   private connect(socket: Socket, args: unknown[], connect: AnyFunction): unknown {
-    const { settings, isolation } = this.agent;
+    const { settings, isolation, seal, servers } = this.agent;
     const { address, callback } = parseConnectArguments(args);
     if (address === null) return connect(...args);
+    const substitute = 'path' in address ? { path: servers.substituteFor(address.path) } : null;
+    if (substitute !== null && servers.at(substitute) !== undefined)
+      return this.connect(socket, [substitute, callback], connect);
     const files = callerFiles();
     const connectTo = (port: number): unknown =>
       connect({ host: '127.0.0.1', port, noDelay: true }, callback);
@@ -119,22 +121,23 @@ export class Sockets {
       isolation.mailServers.has(formatAddress(address)) ||
       ('port' in address && MAIL_PORTS.includes(address.port)) ||
       files.some((file) => file.includes('/smtp-connection/'));
-    const own = isMail ? undefined : isolation.ownServerAt(address);
-    if (own !== undefined) {
+    const own = servers.at(address);
+    if (own !== undefined && !isMail) {
       track({ to: 'own server', isHttp: own.isHttp });
       return connect(...args);
     }
-    const isDiverted =
-      (isolation.applies || this.agent.memory.maySendLeftovers) && isMail && !('encrypted' in socket);
-    if (isDiverted && !isolation.isActive && contexts.getStore() === undefined)
-      void this.agent.hub.call('withheld', 'mail');
-    if (isolation.applies && !isDiverted) return fail(socket, this.block(address));
+    const isSealedOff = seal.isOn && own === undefined && !seal.allowsServer(address);
+    const isKeptIn = isSealedOff || isolation.applies;
+    const isDiverted = isKeptIn && isMail && !('encrypted' in socket);
+    if (isSealedOff) seal.holdBack(isDiverted ? { kind: 'mail' } : { kind: 'connection', address });
+    if (isKeptIn && !isDiverted) return fail(socket, this.block(address));
     const isHttp2 = files.some((file) => /\/http2\/|\/grpc-js\//.test(file));
     const protocol = isMail ? 'smtp' : isHttp2 ? 'http2' : 'unknown';
     const connection: ForeignConnection = {
       address,
       protocol,
       isDiverted,
+      isSealedOff,
       activeAt: now(),
       awaitsReply: true,
     };
@@ -163,18 +166,15 @@ export class Sockets {
     switch (route.to) {
       case 'database': {
         const { context } = state;
-        const { isolation, memory } = this.agent;
-        const bytes = bytesOf(args);
-        const publishes = REDIS_PUBLISH.test(bytes.toString('latin1', 0, 32));
-        if (!publishes) memory.timers.usedDatabase();
-        const isOfExperiment = isolation.isCausedByExperiment || (publishes && memory.maySendLeftovers);
-        if (publishes && isOfExperiment && context === undefined && !isolation.isActive)
-          void this.agent.hub.call('withheld', 'published messages');
+        const isOfExperiment = this.agent.isolation.isCausedByExperiment;
         const origin: WriteOrigin =
           context === undefined
             ? {}
             : { request: context.id, ...locate(context), isOfMiddleware: context.isInEndHook === true };
-        return write(encodeFrame(isOfExperiment ? { ...origin, isOfExperiment } : origin, bytes), callback);
+        return write(
+          encodeFrame(isOfExperiment ? { ...origin, isOfExperiment } : origin, bytesOf(args)),
+          callback,
+        );
       }
       case 'own server': {
         const context = liveContext();
@@ -194,8 +194,7 @@ export class Sockets {
   private checkForeignWrite(connection: ForeignConnection, args: readonly unknown[]): Error | null {
     const { settings, isolation } = this.agent;
     const { address } = connection;
-    const isWithheld = this.agent.memory.maySendLeftovers && mayChangeServer(connection, args);
-    if ((isolation.applies || isWithheld) !== connection.isDiverted) return this.block(address);
+    if ((isolation.applies || connection.isSealedOff) !== connection.isDiverted) return this.block(address);
     if (connection.protocol === 'unknown') {
       const bytes = bytesOf(args);
       const database = protocolOf(bytes);
@@ -238,21 +237,11 @@ export class Sockets {
 
   private block(address: Address): Error {
     const description = `a connection to ${formatAddress(address)}`;
-    const { hub, isolation } = this.agent;
-    const context = contexts.getStore();
-    if (context?.isCopy === true) void hub.call('blocked', description);
-    else if (context === undefined && !isolation.isActive)
-      void hub.call('withheld', `requests to ${formatAddress(address)}`);
+    if (this.agent.isolation.isCausedByExperiment) void this.agent.hub.call('blocked', description);
     return Object.assign(new Error(`Lockstep blocks ${description} during experiments`), {
       code: 'ECONNREFUSED',
     });
   }
-}
-
-/** Whether a write is a part of a mail, or begins an HTTP request that is not meant to read. */
-function mayChangeServer({ protocol }: ForeignConnection, args: readonly unknown[]): boolean {
-  const [line] = REQUEST_LINE.exec(bytesOf(args).toString('latin1', 0, MAX_REQUEST_LINE)) ?? [];
-  return protocol === 'smtp' || (line !== undefined && !/^(?:GET|HEAD|OPTIONS) /.test(line));
 }
 
 /** Lets a connection attempt fail as a refused one does: later, and after the caller has added its listeners. */

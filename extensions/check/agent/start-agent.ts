@@ -1,3 +1,4 @@
+import { appendFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { restoreLaunch } from './launch/redirect-launch.ts';
 import type { AgentApi, AgentSettings, HubApi } from './messages/messages.ts';
@@ -9,12 +10,13 @@ import { CrashGuard } from './crashes.ts';
 import { watchAddons } from './effects/addons.ts';
 import { dropDatagrams } from './effects/datagrams.ts';
 import { Files } from './effects/files.ts';
-import { Memory } from './effects/memory.ts';
 import { guardOtherProcesses } from './effects/other-processes.ts';
+import { Seal } from './effects/seal.ts';
 import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub, identify } from './hub-link.ts';
 import { Isolation } from './isolation.ts';
 import { NativeClients } from './native-clients.ts';
+import { OwnServers } from './own-servers.ts';
 import { PendingWork } from './pending-work.ts';
 import { ProcessWork } from './process-work.ts';
 import { Requests } from './requests.ts';
@@ -28,17 +30,15 @@ import { TestRunner } from './test-runner.ts';
 export function start(settings: AgentSettings): void {
   restoreLaunch(process);
   const identity = identify();
-  const memory = new Memory();
-  const isolation = new Isolation(() => memory.timers.isInSuspectJob);
+  const append = appendFileSync;
+  const seal = new Seal(settings, (effect) => append(settings.effectFile, `${JSON.stringify(effect)}\n`));
+  const isolation = new Isolation();
   const work = new PendingWork();
   const clock = new RunnerClock();
   const processWork = new ProcessWork(work);
   const runner = new TestRunner();
   const copies = new CopyServer(settings.token);
   const api: AgentApi = {
-    addServers(servers) {
-      for (const server of servers) isolation.addServer(server);
-    },
     useLayer(name) {
       isolation.layer = name;
     },
@@ -47,13 +47,10 @@ export function start(settings: AgentSettings): void {
       if (role === 'bystander') return;
       clock.isServing = role === 'service';
       if (role === 'service') {
-        await requests.finishHeld();
-        // What the request has queued for a short timer is sent before the experiments.
-        await isolation.settle(memory.timers.longestShortDelay);
+        await isolation.settle();
         work.start();
       }
       isolation.begin();
-      memory.beginExperiments(isolation.runsOtherTests());
     },
     async resume(role) {
       if (role === 'service') {
@@ -62,10 +59,7 @@ export function start(settings: AgentSettings): void {
         copies.clear();
         work.stop();
       }
-      if (role !== 'bystander') {
-        memory.endExperiments();
-        isolation.end();
-      }
+      if (role !== 'bystander') isolation.end();
       clock.resume();
     },
     findSources,
@@ -86,7 +80,8 @@ export function start(settings: AgentSettings): void {
     token: settings.token,
     ...identity,
   });
-  const agent: Agent = { settings, identity, isolation, memory, work, hub };
+  const servers = new OwnServers(settings.serverFolder);
+  const agent: Agent = { settings, identity, isolation, seal, servers, work, hub };
   const script = process.argv[1] ?? '';
   const isVitest =
     /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
@@ -107,13 +102,11 @@ export function start(settings: AgentSettings): void {
       },
       end: (ended) => hub.call('end', ended),
     },
-    { copies, work, collections: memory.collections, records: memory.records },
+    { copies, work },
   );
   const files = new Files(agent);
   const native = new NativeClients(agent);
 
-  // The clock looks at the direct caller of a timer function, so its patch must be the outer one.
-  memory.install(() => void hub.call('withheld', 'timeouts'));
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
   for (const part of [
     files,

@@ -39,6 +39,10 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ],
     ['--disposable', "with --in-place: the tests' databases may be changed, so make no copies"],
     ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
+    [
+      '--allow <names>',
+      'with --in-place: let the tests use these servers, programs and folders in runs with experiments, separated by commas',
+    ],
     ['--single-pass', 'with --in-place: never run the tests a second time'],
     [
       '--max-silence <time>',
@@ -113,13 +117,14 @@ incomplete, with --require-complete or with requireComplete: true in check.yaml.
 };
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
-  const { inPlace, only, since, disposable, allowHost, singlePass, maxSilence } = own;
+  const { inPlace, only, since, disposable, allowHost, allow, singlePass, maxSilence } = own;
   if (inPlace === undefined) {
     const values = {
       '--only': only,
       '--since': since,
       '--disposable': disposable,
       '--allow-host': allowHost,
+      '--allow': allow,
       '--single-pass': singlePass,
       '--max-silence': maxSilence,
     };
@@ -142,6 +147,7 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
     only: typeof only === 'string' ? only : null,
     since: typeof since === 'string' ? since : null,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
+    allowed: typeof allow === 'string' ? allow.split(',').map((name) => name.trim()) : [],
     isDisposable: disposable === true,
     isSinglePass: singlePass === true,
     maxSilenceMs:

@@ -13,6 +13,7 @@ import { Budget } from './budget/budget.ts';
 import { changedFiles } from './budget/changed-files.ts';
 import { Changes } from './budget/changes.ts';
 import { Explorer } from './experiments/explorer.ts';
+import { describeMissing } from './command/held-effects.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
 
@@ -98,6 +99,7 @@ async function runPasses(
     .runFirst(explorer, isStopped)
     .then(async (pass) => {
       if (!request.isSinglePass) await runFurtherPasses(explorer, passes, host);
+      if (passes.heldEffects.length > 0) await runAlone(request, explorer, passes, host);
       return pass;
     })
     .finally(() => progress.end());
@@ -168,12 +170,37 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
   }
 }
 
+/** Gives the tests the effects that the passes have held back, in a run without experiments. */
+async function runAlone(
+  { isSinglePass }: InPlaceRequest,
+  explorer: Explorer,
+  passes: TestPasses,
+  host: Host,
+): Promise<void> {
+  const { isStopped } = explorer.options;
+  const missing = describeMissing(passes.heldEffects);
+  if (isStopped()) return;
+  if (isSinglePass || passes.hasChangedOriginal) {
+    passes.omitRunAlone(
+      isSinglePass ? '--single-pass allows no run without experiments' : 'an original has changed',
+    );
+    if (missing !== undefined) passes.notes.add(`what the tests may have left out, because ${missing}`);
+    return;
+  }
+  host.progress.notes(['Running it again without experiments, so that the tests have their own effects']);
+  explorer.coverage.beginRunAlone(
+    `only the run without experiments has reached it${missing === undefined ? ' (see tests.log)' : `, and ${missing}`}`,
+  );
+  await passes.runAlone(explorer, isStopped);
+}
+
 function findingsOf(
   { results, options }: Explorer,
-  { tests, allowedHosts, isDisposable }: InPlaceRequest,
+  { tests, allowedHosts, allowed, isDisposable }: InPlaceRequest,
 ): Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'> {
   const hosts = allowedHosts.length === 0 ? [] : ['--allow-host', allowedHosts.join()];
-  const command = ['check', '--in-place', ...(isDisposable ? ['--disposable'] : []), ...hosts];
+  const allows = allowed.length === 0 ? [] : ['--allow', allowed.join()];
+  const command = ['check', '--in-place', ...(isDisposable ? ['--disposable'] : []), ...hosts, ...allows];
   return results.conclude(({ finding, probe }) => {
     if (finding.isConfirmed !== true) return undefined;
     const args = [...command, '--only', shownId(finding), '--', ...tests];

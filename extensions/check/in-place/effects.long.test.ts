@@ -25,7 +25,7 @@ async function subscribe(): Promise<string[]> {
   return messages;
 }
 
-/** A project whose route tries every way out in each experiment, and none for its test. The canary's state is taken first. */
+/** A project whose route tries every way out in each experiment and after them, and none for its test. The canary's state is taken first. */
 async function escapingProject() {
   const canary = await startCanary();
   const messages = await subscribe();
@@ -34,6 +34,10 @@ async function escapingProject() {
     const canary = ${JSON.stringify(canary.addresses)};
     await prepare(canary, false);
     const queue = [];
+    const tryAll = async () => {
+      for (const [module, ways] of Object.entries(WAYS))
+        for (const name of Object.keys(ways)) if (module !== 'worker_threads') await attempt(module, name, canary);
+    };
     process.on('exit', () => queue.length > 0 && require('node:fs').writeFileSync(canary.folder + '/queue', ''));
     let requests = 0;
     routes['/escape'] = async () => {
@@ -44,11 +48,11 @@ async function escapingProject() {
       await cache.config('SET', 'timeout', '77').catch(() => {});
       await query('create role escaped').catch(() => {});
       process.stdout.write('experiment in ' + process.pid + '\\n');
-      for (const [module, ways] of Object.entries(WAYS))
-        for (const name of Object.keys(ways)) if (module !== 'worker_threads') await attempt(module, name, canary);
+      await tryAll();
       return [200, {}];
     };
-    await withShop((post) => post('/escape'));`);
+    await withShop((post) => post('/escape'));
+    if (queue.length > 0) await cache.publish('ship', 'rest').then(tryAll);`);
   const state = (): unknown => [
     canary.state(),
     [...messages],
@@ -110,11 +114,11 @@ it('finds the race of a route that logs, stores an upload, publishes and queues,
       return [status, row];
     };
     await withShop(testShop);
-    for (const id of unpaid) await fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' });
+    for (const id of unpaid) await fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' }).catch(() => {});
     await new Promise((resolve) => log.end(resolve));`,
     { 'uploads/own': 'own' },
   );
-  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  const result = await servers.check(directory, 'node test.cjs');
   expect(failedOutput(directory, result)).toBe('');
   expect(result).toMatchObject({ ids: [SHOP_RACE], unchecked: [] });
   expect(readFileSync(join(directory, 'service.log'), 'utf8')).toBe('order\norder\n');
@@ -180,7 +184,83 @@ it("lets a later request save a cache with only the tests' own entries", async (
     };
     await withShop(async (post) => [await post('/visit'), await post('/visit')]);`,
   );
-  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  const result = await servers.check(directory, 'node test.cjs');
   expect(result.experiments).toBeGreaterThan(0);
   expect(readFileSync(join(directory, 'cache.json'), 'utf8')).toBe('{"visits":2}');
+});
+
+/** A route that counts its calls in a private field, which `ending` sends on as `meter.total`. */
+const meteredProject = (ending: string): string =>
+  shopProject(`${REDIS} const fs = require('node:fs');
+    const meter = new (class { #total = 0; add() { this.#total += 1; } get total() { return 'total ' + this.#total; } })();
+    const visit = routes['/visits'];
+    routes['/visits'] = () => (meter.add(), visit());
+    await withShop(async (post) => [await post('/visits'), await post('/visits')]);
+    ${ending}`);
+
+it("sends the tests' own total once on each way, and none that experiments have raised", async () => {
+  const messages = await subscribe();
+  const server = await recordingServer((socket) =>
+    socket.on('data', () => socket.end('HTTP/1.1 204 OK\r\n\r\n')),
+  );
+  const directory = meteredProject(`
+    await fetch('http://127.0.0.1:${server.port}/' + meter.total.replace(' ', '-')).catch(() => {});
+    await new Promise((resolve) => require('node:net').connect(${server.port}, '127.0.0.1').on('error', () => {}).on('close', resolve).resume().end(meter.total));
+    await cache.publish('usage', meter.total);
+    require('node:child_process').execSync('echo ' + meter.total + ' >> printed');
+    process.on('exit', () => fs.appendFileSync('usage', meter.total));`);
+  const result = await servers.check(directory, 'node test.cjs');
+  expect(result).toMatchObject({ checkedRoutes: ['POST /visits'], unchecked: [] });
+  expect(['total', 'total-2 ', 'total 2'].map((text) => server.count(text))).toEqual([2, 1, 1]);
+  expect(messages).toEqual(['total 2']);
+  expect(['printed', 'usage'].map((name) => readFileSync(join(directory, name), 'utf8'))).toEqual([
+    'total 2\n',
+    'total 2',
+  ]);
+});
+
+it('says what the tests have not done, if they may run only once', async () => {
+  const directory = meteredProject("fs.writeFileSync('usage', meter.total);");
+  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  expect(existsSync(join(directory, 'usage'))).toBe(false);
+  expect(JSON.stringify(result)).toContain("the tests' own file changes: held back, because --single-pass");
+});
+
+it('does not run the tests without experiments if they have no lasting effect', async () => {
+  const directory = meteredProject("fs.writeFileSync('usage', meter.total); fs.rmSync('usage');");
+  await servers.check(directory, 'node test.cjs');
+  expect(readdirSync(join(directory, 'reports/out/check'))).not.toContain('tests-alone.log');
+});
+
+it('keeps a file that the set-up moves aside, and the tear-down puts back', async () => {
+  const directory = shopProject(
+    `const fs = require('node:fs');
+    fs.renameSync('settings', 'settings.saved');
+    fs.writeFileSync('settings', 'of the tests');
+    await withShop((post) => post('/visits'));
+    require('node:child_process').execSync('mv settings.saved settings');`,
+    { settings: 'own' },
+  );
+  await servers.check(directory, 'node test.cjs');
+  expect(readFileSync(join(directory, 'settings'), 'utf8')).toBe('own');
+});
+
+it('names a route that the tests reach only with another server, and checks it if that is allowed', async () => {
+  const login = await recordingServer((socket) =>
+    socket.on('data', () => socket.end('HTTP/1.1 204 OK\r\n\r\n')),
+  );
+  const address = `127.0.0.1:${login.port}`;
+  const directory = shopProject(`await withShop(async (post) => {
+    await post('/visits');
+    await fetch('http://${address}/token');
+    await testShop(post);
+  });`);
+  expect((await servers.check(directory, 'node test.cjs')).unchecked).toContainEqual({
+    route: 'POST /orders',
+    reason: expect.stringContaining(`pass --allow ${address}`) as unknown,
+  });
+  expect(login.count('GET')).toBe(1);
+  const allowed = await servers.check(directory, 'node test.cjs', '--allow', `localhost:${login.port}`);
+  expect(allowed).toMatchObject({ ids: [SHOP_RACE], unchecked: [] });
+  expect(allowed.findings[0].repeat).toContain('--allow localhost:');
 });

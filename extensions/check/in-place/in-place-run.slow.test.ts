@@ -13,7 +13,15 @@ const run = (line: string, limits = {}) =>
     {},
     { allowedHosts: [], isDisposable: false },
     { environment, directory: temporaryProject({}) },
-  ).run(line, { maxSilenceMs: 0, mayStartSlowly: true, isStopped: () => false, onOutput() {}, ...limits });
+  ).run(line, {
+    isSealed: true,
+    allowed: [],
+    maxSilenceMs: 0,
+    mayStartSlowly: true,
+    isStopped: () => false,
+    onOutput() {},
+    ...limits,
+  });
 
 it("returns the exit and the output of a command that starts slowly, and removes the agent's files", async () => {
   const { output, ...end } = await run(`echo ${SHIMS} $NODE_OPTIONS; sleep 0.15; exit 3`);
@@ -22,6 +30,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     hasTimedOut: false,
     hasSeenDatabase: false,
     connectionErrors: [],
+    heldEffects: [],
     notes: [],
     testFiles: [],
     failure: null,

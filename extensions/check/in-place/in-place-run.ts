@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createServerFolder } from '../../programs/api/sandbox.ts';
 import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
-import type { TestFileEvent } from '../agent/messages/messages.ts';
+import type { HeldEffect, TestFileEvent } from '../agent/messages/messages.ts';
 import { layerFolderIn, writeAgentFiles } from './command/agent-files.ts';
 import { DamagedProcesses } from './command/damaged-processes.ts';
 import type { Stall } from './command/damaged-processes.ts';
@@ -14,15 +14,21 @@ import { DatabaseServers } from './databases/database-servers.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
 import { RequestWatcher } from './experiments/request-watcher.ts';
+import { readHeldEffects } from './command/held-effects.ts';
 import { Hub } from './hub/hub.ts';
 import type { HubOwner, RequestHandler } from './hub/hub.ts';
 import type { Workspace } from './hub/workspace.ts';
 
 const POLL_MS = 100;
+const PUBLISHED: HeldEffect = { kind: 'published messages' };
 
 /** When a test command is ended, and who learns of its progress. */
 export interface RunOptions {
   readonly maxSilenceMs: number;
+  /** Whether the run has experiments, and so no effect outside the tests. */
+  readonly isSealed: boolean;
+  /** The servers, programs and absolute paths that the tests may use all the same. */
+  readonly allowed: readonly string[];
   /** Whether the command may take any time before its first request. */
   readonly mayStartSlowly: boolean;
   isStopped(this: void): boolean;
@@ -43,6 +49,7 @@ export interface RunEnd {
   readonly hasSeenDatabase: boolean;
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
+  readonly heldEffects: readonly HeldEffect[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
@@ -98,11 +105,19 @@ export class InPlaceRun implements HubOwner {
     const { hub, host } = this;
     const folder = createAgentFolder();
     hub.layerFolder = layerFolderIn(folder);
+    const { isSealed, allowed } = options;
+    hub.isSealed = isSealed;
     let command: TestCommand | undefined;
     try {
       const { settings, environment } = await writeAgentFiles(
         folder,
-        { ...(await hub.start()), token: hub.token, isDisposable: this.databases.isDisposable },
+        {
+          ...(await hub.start()),
+          token: hub.token,
+          isDisposable: this.databases.isDisposable,
+          isSealed,
+          allowed,
+        },
         host,
       );
       const { args, env } = await hub.redirectShell({ args: [line], env: environment });
@@ -114,6 +129,7 @@ export class InPlaceRun implements HubOwner {
         }
       });
       const { exit, hasTimedOut } = await this.supervise(command, settings.refusalFile, options);
+      command.kill();
       return {
         exit,
         hasTimedOut,
@@ -124,6 +140,7 @@ export class InPlaceRun implements HubOwner {
           hub.connectionErrors,
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
+        heldEffects: [...readHeldEffects(settings), ...(hub.hasHeldBackMessage ? [PUBLISHED] : [])],
         notes: [...this.notes],
         failure: this.failure,
       };

@@ -9,26 +9,33 @@ import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopProject } from '.
 
 const servers = new ShopServers();
 const VISIT = "await withShop((post) => post('/visits'));";
+const ALLOW_CLIENT = ['--allow', 'client'];
 const REDIS = "const cache = new (require('ioredis'))(process.env.REDIS_URL);";
 
 async function passes(
   code: string,
   line = 'node test.cjs',
+  options: readonly string[] = [],
 ): Promise<Awaited<ReturnType<ShopServers['check']>>> {
   const before = servers.dump();
   const directory = shopProject(code);
-  const result = await servers.check(directory, line);
+  const result = await servers.check(directory, line, ...options);
   expect(failedOutput(directory, result)).toBe('');
   expect(servers.dump()).toBe(before);
   return result;
 }
 
-async function refusal(code: string, line = 'node test.cjs'): Promise<string> {
+async function refusal(
+  code: string,
+  line = 'node test.cjs',
+  options: readonly string[] = [],
+): Promise<string> {
   const before = servers.dump();
   const { code: exitCode, stderr } = await lockstep(
     shopProject(code),
     'check',
     '--in-place',
+    ...options,
     '--',
     `${servers.variables} ${line}`,
   );
@@ -51,7 +58,7 @@ it('repeats no mail and no payment, on new and on open connections, and through 
     routes['/pay'] = visitAnd(() => fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' }));
     routes['/print'] = visitAnd(() => require('node:child_process').execSync('echo page >> printed'));
     await withShop(async (post) => {
-      for (const path of ['/mail', '/pay', '/print', '/mail', '/late-mail']) assert.equal((await post(path))[0], 200);
+      for (const path of ['/mail', '/pay', '/print', '/mail', '/late-mail']) await post(path);
     });
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
   const result = await servers.check(directory, 'node test.cjs');
@@ -60,8 +67,8 @@ it('repeats no mail and no payment, on new and on open connections, and through 
   expect(payments.count('POST /charges')).toBe(1);
   expect(readFileSync(join(directory, 'printed'), 'utf8')).toBe('page\n');
   expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail']);
-  expect(result.unchecked.map(({ reason }) => reason)).toEqual([
-    expect.stringContaining(`a connection to 127.0.0.1:${payments.port} is blocked`),
+  expect(result.unchecked.map(({ reason }) => reason).sort()).toEqual([
+    expect.stringContaining(`cannot use 127.0.0.1:${payments.port}`),
     expect.stringContaining('the start of sh is blocked'),
   ]);
 });
@@ -84,11 +91,14 @@ it('redirects any program, from a shell and from Node, and shows Node its own UR
     execSync('./client -U lockstep shop' + add, { env: { PGHOST: '127.0.0.1', PGPORT: new URL(process.env.DATABASE_URL).port } });
     await withShop(async (post) => assert.deepEqual(await post('/visits'), [200, { value: 3 }]));`,
     `${UNKNOWN_CLIENT} ./client $DATABASE_URL -c 'update counters set value = 0' && node test.cjs`,
+    ALLOW_CLIENT,
   ));
 
 it('refuses a program that uses a URL which cannot be redirected', async () => {
   const code = `require('node:child_process').execSync('./client $OTHER -c "truncate orders"', { env: { OTHER: process.env.DATABASE_URL + '?host=127.0.0.1' } });`;
-  expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`)).toMatch(/the URL in OTHER[^]*--disposable/);
+  expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`, ALLOW_CLIENT)).toMatch(
+    /the URL in OTHER[^]*--disposable/,
+  );
 });
 
 it('fails, and begins its report with a warning, if a program has changed the original', async () => {
@@ -202,7 +212,10 @@ it('refuses what it cannot copy or redirect, with the cause', async () => {
   );
   const unknown = await recordingServer(() => undefined);
   const raw = `await new Promise((resolve) => require('node:net').connect(${unknown.port}, '127.0.0.1').on('error', resolve).write('*1\\r\\n$8\\r\\nFLUSHALL\\r\\n'));`;
-  expect(await refusal(raw)).toContain('a client that Lockstep does not know connects to Redis');
+  expect(await refusal(raw)).toContain(`pass --allow 127.0.0.1:${unknown.port}`);
+  expect(await refusal(raw, undefined, ['--allow', 'localhost'])).toContain(
+    'a client that Lockstep does not know connects to Redis',
+  );
   expect(unknown.count('FLUSHALL')).toBe(0);
 
   await servers.openSession('shop');

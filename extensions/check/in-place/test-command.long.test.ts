@@ -126,7 +126,14 @@ it.each([
 ])('checks tests that cannot run twice, if a second run %s', async (_name, again, experiments, complete) => {
   const directory = shopProject(`try { require('node:fs').mkdirSync('only-once'); } catch { ${again}; }
     await withShop(testShop);`);
-  const result = await servers.check(directory, 'node test.cjs', '--experiments', experiments);
+  const result = await servers.check(
+    directory,
+    'node test.cjs',
+    '--experiments',
+    experiments,
+    '--allow',
+    './only-once',
+  );
   expect(result).toMatchObject({
     code: 1,
     ids: [SHOP_RACE],
@@ -141,7 +148,9 @@ it('completes in a final pass what the first has put off, although the requests 
   const directory = shopProject(`require('node:fs').appendFileSync('passes', '.');
     await withShop(async (post) => { for (let count = 0; count < 4; count += 1) await post('/visits', { pid: process.pid }); });`);
   const { probes } = await servers.check(directory, 'node test.cjs');
-  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35')).toMatchObject({
+  expect(
+    await servers.check(directory, 'node test.cjs', '--experiments', '35', '--allow', './passes'),
+  ).toMatchObject({
     complete: true,
     probes,
   });
@@ -153,7 +162,9 @@ it('completes with tests that always fail, and whose number of requests varies',
     fs.appendFileSync('passes', '.');
     await withShop(async (post) => { for (let left = [5, 4, 6][fs.statSync('passes').size - 1]; left > 0; left -= 1) await post('/visits'); });
     process.exit(1);`);
-  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35')).toMatchObject({
+  expect(
+    await servers.check(directory, 'node test.cjs', '--experiments', '35', '--allow', './passes'),
+  ).toMatchObject({
     complete: true,
     requests: 6,
   });

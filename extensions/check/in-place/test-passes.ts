@@ -1,16 +1,18 @@
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { joinPath, relativePath } from '../../../reports/paths.ts';
 import { duration, formatCount, printable } from '../../../reports/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Interrupt } from '../../../runner/host/interrupt.ts';
+import type { HeldEffect } from '../agent/messages/messages.ts';
 import { commandLine, lastLines } from '../record/command-output.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { openTestLog } from './command/test-log.ts';
 import { Refusal } from './databases/database-server.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
+import { describeEffect, describeMissing } from './command/held-effects.ts';
 import { InPlaceRun } from './in-place-run.ts';
 import type { RunEnd } from './in-place-run.ts';
 
@@ -21,6 +23,9 @@ const SUCCESS = 'exit code 0';
 const MAX_PASSES = 3;
 /** Tests that can run twice send at least this part of their requests again. They may poll less often, or fail elsewhere. */
 const MIN_REPEATED_PART = 0.5;
+
+const FILES_ADVICE =
+  'In runs with experiments, only Node sees the files that Node writes. If another program or an import in Node 20 needs them, pass --allow ./FOLDER.';
 
 const SYMPTOMS: Readonly<Record<Stall['symptom'], string>> = {
   blocked: 'its event loop was blocked',
@@ -34,6 +39,8 @@ export interface PassOptions extends DatabaseOptions {
   readonly out: string;
   /** How long working tests may go without a request or output. */
   readonly maxSilenceMs: number;
+  /** The servers, programs and paths that the tests may use in the passes with experiments too. */
+  readonly allowed: readonly string[];
 }
 
 /** One run of the test command. */
@@ -50,6 +57,8 @@ const hasSucceeded = ({ exit, hasStalled }: Pass): boolean => exit === SUCCESS &
  *
  * `runFirst` comes first, and `check-in-place.ts` decides how often `runAgain` follows. That caller also
  * resets the listener's count of requests before each further pass, since it measures how far a pass gets.
+ *
+ * These passes are sealed. If they have held back any effect, `runAlone` follows, in which the tests have theirs.
  */
 export class TestPasses {
   /** The command as a line for the shell. */
@@ -83,6 +92,11 @@ export class TestPasses {
   /** The number of requests in the pass that has got furthest. */
   get maxRequests(): number {
     return Math.max(...this.passes.map(({ requests }) => requests));
+  }
+
+  /** What the passes have kept from the world outside the tests. */
+  get heldEffects(): readonly HeldEffect[] {
+    return this.passes.flatMap(({ heldEffects }) => heldEffects);
   }
 
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
@@ -158,6 +172,21 @@ export class TestPasses {
       );
   }
 
+  /** Runs the tests with their real effects. The listener must start no experiment. It does not count as a pass. */
+  async runAlone(listener: RequestListener, isStopped: () => boolean): Promise<void> {
+    const logFile = joinPath(this.options.out, 'check', 'tests-alone.log');
+    const { failure } = await this.runOnce(listener, isStopped, logFile, false);
+    if (failure?.error instanceof Refusal)
+      this.notes.add(`the run of the tests without experiments, which was stopped: ${failure.error.message}`);
+    else if (failure !== null) throw failure.error;
+  }
+
+  /** Says in the report that the tests have not had their effects. */
+  omitRunAlone(reason: string): void {
+    const effects = [...new Set(this.heldEffects.map(describeEffect))].join(', ');
+    this.notes.add(`the tests' own ${effects}: held back, because ${reason}`);
+  }
+
   private reportStall({ pid, testFile, request, symptom }: Stall): void {
     const name = testFile === null ? `process ${pid}` : `the process of ${this.nameOf(testFile)}`;
     const text = `Lockstep ended ${name}, because ${SYMPTOMS[symptom]} after experiments with ${request}`;
@@ -175,26 +204,46 @@ export class TestPasses {
   }
 
   private async run(listener: RequestListener, isStopped: () => boolean, logFile: string): Promise<Pass> {
+    const earlierStalls = this.stalls.length;
+    const end = await this.runOnce(listener, isStopped, logFile, true);
+    const pass = { ...end, requests: listener.requests, hasStalled: this.stalls.length > earlierStalls };
+    this.passes.push(pass);
+    if (pass.hasTimedOut) this.isRepeatable = false;
+    return pass;
+  }
+
+  private async runOnce(
+    listener: RequestListener,
+    isStopped: () => boolean,
+    logFile: string,
+    isSealed: boolean,
+  ): Promise<RunEnd> {
     const { options, host, line, passes } = this;
     const run = new InPlaceRun(listener, options, host);
-    const earlierStalls = this.stalls.length;
     const end = await run.run(line, {
       maxSilenceMs: options.maxSilenceMs,
+      isSealed,
+      allowed: options.allowed.flatMap((name) =>
+        name.includes('/') ? spellingsOf(name, host.directory) : name,
+      ),
       mayStartSlowly: passes.length === 0,
       isStopped,
       onOutput: openTestLog(resolve(host.directory, logFile)),
       onStall: (stall) => this.reportStall(stall),
     });
-    const pass = { ...end, requests: listener.requests, hasStalled: this.stalls.length > earlierStalls };
-    passes.push(pass);
-    if (pass.hasTimedOut) this.isRepeatable = false;
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
     if (this.hasChangedOriginal) this.isRepeatable = false;
     for (const warning of run.warnings) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
-    return pass;
+    return end;
   }
+}
+
+/** A client names a socket as it is configured, and the layers for files compare real paths. */
+function spellingsOf(path: string, directory: string): readonly string[] {
+  const absolute = resolve(realpathSync(directory), path);
+  return [path, absolute, ...(existsSync(absolute) ? [realpathSync(absolute)] : [])];
 }
 
 function expectNoFailure({ failure }: RunEnd): void {
@@ -206,7 +255,7 @@ function expectNoFailure({ failure }: RunEnd): void {
 }
 
 function expectRequests(
-  { exit, output, requests, hasSeenDatabase, connectionErrors }: Pass,
+  { exit, output, requests, hasSeenDatabase, connectionErrors, heldEffects }: Pass,
   line: string,
   logFile: string,
 ): void {
@@ -215,7 +264,12 @@ function expectRequests(
     requests === 0
       ? 'sent no HTTP request to a Node server'
       : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
+  const unusable = describeMissing(heldEffects);
+  const advice = [
+    ...(unusable === undefined ? [] : [`Note that ${unusable}.`]),
+    ...(heldEffects.some(({ kind }) => kind === 'file changes') ? [FILES_ADVICE] : []),
+  ];
   throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
-    notes: [...lastLines(output), ...connectionErrors, `The whole output is in ${logFile}.`],
+    notes: [...lastLines(output), ...connectionErrors, ...advice, `The whole output is in ${logFile}.`],
   });
 }

@@ -3,7 +3,6 @@ import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import type { Files } from './files.ts';
-import { isPlain } from './undone-records.ts';
 
 /** These packages only compute, talk to a database that is redirected, or build the code before it runs. */
 const WRITES_NO_FILES =
@@ -11,11 +10,17 @@ const WRITES_NO_FILES =
 /** Paths are looked for this deep in the arguments of a call, as in `{ input: { file } }`. */
 const MAX_DEPTH = 3;
 
+/** Whether a value is an array or an object literal, in whichever realm. */
+function isPlain(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  return Array.isArray(value) || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+}
+
 /**
  * Reports the native code in this process that may write files. The agent does not see such a write, but it diverts the
- * paths that an experiment passes to a function of an addon.
+ * paths that an experiment or a sealed process passes to a function of an addon.
  */
-export function watchAddons({ hub, isolation }: Agent, files: Files): void {
+export function watchAddons({ hub }: Agent, files: Files): void {
   const diverted = (value: unknown, depth: number): unknown => {
     if (typeof value === 'string') return files.divertIfPath(value);
     if (depth > MAX_DEPTH || !isPlain(value)) return value;
@@ -28,7 +33,7 @@ export function watchAddons({ hub, isolation }: Agent, files: Files): void {
     return Object.assign(copy, Object.fromEntries(changed));
   };
   const apply = (call: AnyFunction, self: unknown, args: unknown[]): unknown =>
-    Reflect.apply(call, self, isolation.divertsEffects ? (diverted(args, 0) as unknown[]) : args);
+    Reflect.apply(call, self, files.isDiverting ? (diverted(args, 0) as unknown[]) : args);
   patch(process, 'dlopen', (_self, args, load) => {
     const [module, file] = args as [{ exports: unknown }, string];
     load(...args);

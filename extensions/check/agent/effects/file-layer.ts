@@ -25,8 +25,16 @@ function entryAt(path: string): Stats | undefined {
   }
 }
 
+/** What lies below a layer. */
+export interface LayerOptions {
+  /** Another layer. By default, it is the real file system. */
+  readonly base?: FileLayer;
+  /** Whether a path is changed in place, and never taken into the layer. */
+  readonly isDirect?: (path: string) => boolean;
+}
+
 /**
- * A copy-on-write layer over the file system. It never writes outside its folder.
+ * A copy-on-write layer over the file system, or over another layer.
  *
  * The layer _owns_ a path, with all below it, once an operation has been about to change it. The truth about such a path
  * is under `files/`, also that it does not exist. `owned/` has a file for each owned path, and so a directory for each
@@ -38,15 +46,33 @@ export class FileLayer {
   private readonly folder: string;
   private readonly files: string;
   private readonly marks: string;
+  private readonly base: FileLayer | undefined;
+  readonly isDirect: (path: string) => boolean;
 
-  constructor(folder: string) {
+  constructor(folder: string, { base, isDirect = () => false }: LayerOptions = {}) {
+    this.base = base;
+    this.isDirect = isDirect;
     this.folder = folder;
     this.files = join(folder, 'files');
     this.marks = join(folder, 'owned');
   }
 
   get isEmpty(): boolean {
-    return !existsSync(this.marks);
+    return !existsSync(this.marks) && this.base?.isEmpty !== false;
+  }
+
+  /** Whether the layer has anything to show for its changes. A file that has been created and removed does not count. */
+  get hasChanges(): boolean {
+    const hasChange = (path: string): boolean =>
+      entryAt(this.marks + path)?.isDirectory() === true
+        ? readdirSync(this.marks + path).some((name) => hasChange(join(path, name)))
+        : (this.entry(path) ?? entryAt(this.below(path))) !== undefined;
+    return existsSync(this.marks) && hasChange('/');
+  }
+
+  /** Whether a location is in this layer itself. */
+  contains(location: string): boolean {
+    return location.startsWith(`${this.folder}/`);
   }
 
   /** A path in the layer at which any operation fails or does no harm. */
@@ -74,12 +100,13 @@ export class FileLayer {
 
   /** Returns where a path is to be read. */
   locate(path: string): string {
-    return this.stateOf(path) === 'owned' ? this.files + path : path;
+    return this.stateOf(path) === 'owned' ? this.files + path : this.below(path);
   }
 
   /** Returns the path that a location in the layer stands for. Any other path stays as it is. */
   outside(location: string): string {
-    return location.startsWith(`${this.files}/`) ? location.slice(this.files.length) : location;
+    if (location.startsWith(`${this.files}/`)) return location.slice(this.files.length);
+    return this.base?.outside(location) ?? location;
   }
 
   entry(path: string): Stats | undefined {
@@ -88,12 +115,13 @@ export class FileLayer {
 
   /** Returns where a whole tree is to be read. */
   tree(path: string): string {
-    return this.stateOf(path) === 'mixed' ? this.own(path, 'kept') : this.locate(path);
+    if (this.stateOf(path) === 'owned') return this.files + path;
+    return this.isMixed(path) ? this.own(path, 'kept') : this.below(path);
   }
 
   /** Returns a directory whose entries have the names and the types of those at a path. */
   listing(path: string): string {
-    if (this.stateOf(path) !== 'mixed') return this.locate(path);
+    if (!this.isMixed(path)) return this.locate(path);
     const listing = this.scratch();
     for (const name of this.namesIn(path)) {
       const entry = this.entry(join(path, name));
@@ -105,8 +133,9 @@ export class FileLayer {
   }
 
   namesIn(directory: string): readonly string[] {
-    const names = readdirSync(this.locate(directory));
-    if (this.stateOf(directory) !== 'mixed') return names;
+    const state = this.stateOf(directory);
+    const names = state === 'owned' ? readdirSync(this.files + directory) : this.namesBelow(directory);
+    if (state !== 'mixed') return names;
     return [...new Set([...names, ...readdirSync(this.marks + directory)])].filter(
       (name) => this.entry(join(directory, name)) !== undefined,
     );
@@ -125,8 +154,9 @@ export class FileLayer {
    */
   own(path: string, content: Content): string {
     if (this.stateOf(path) === 'owned') return this.files + path;
+    if (this.isDirect(path)) return path;
     const parent = dirname(path);
-    if (entryAt(parent)?.isDirectory() !== true) this.own(parent, 'kept');
+    if (entryAt(this.below(parent))?.isDirectory() !== true) this.own(parent, 'kept');
     else {
       mkdirSync(this.files + parent, { recursive: true });
       this.copy(path, content, { ...MAX_COPIED });
@@ -138,7 +168,8 @@ export class FileLayer {
   /** Returns the location of a new entry whose name is not known yet. The caller then marks it. */
   beside(path: string): string {
     const parent = dirname(path);
-    if (this.stateOf(parent) !== 'owned' && entryAt(parent)?.isDirectory() === true)
+    if (this.stateOf(parent) !== 'owned' && this.isDirect(path)) return path;
+    if (this.stateOf(parent) !== 'owned' && entryAt(this.below(parent))?.isDirectory() === true)
       mkdirSync(this.files + parent, { recursive: true });
     return this.files + path;
   }
@@ -146,25 +177,41 @@ export class FileLayer {
   /** Declares that the layer has the truth about a path. */
   mark(path: string): void {
     const state = this.stateOf(path);
-    if (state === 'owned') return;
+    if (state === 'owned' || this.isDirect(path)) return;
     if (state === 'mixed') rmSync(this.marks + path, { recursive: true });
     mkdirSync(this.marks + dirname(path), { recursive: true });
     writeFileSync(this.marks + path, '');
   }
 
-  /** A `mixed` directory is real, and has an owned path below it. */
+  private below(path: string): string {
+    return this.base?.locate(path) ?? path;
+  }
+
+  private namesBelow(directory: string): readonly string[] {
+    return this.base?.namesIn(directory) ?? readdirSync(directory);
+  }
+
+  /** Whether the entries of a directory are not all in one place. */
+  private isMixed(path: string): boolean {
+    const state = this.stateOf(path);
+    return state === 'mixed' || (state === 'real' && this.base?.isMixed(path) === true);
+  }
+
+  /** A `mixed` directory is in the base, and has an owned path below it. */
   private stateOf(path: string): 'real' | 'mixed' | 'owned' {
-    for (let ancestor = path; ; ancestor = dirname(ancestor)) {
-      const mark = entryAt(this.marks + ancestor);
-      if (mark?.isFile() === true) return 'owned';
-      if (mark !== undefined || ancestor === '/')
-        return mark !== undefined && ancestor === path ? 'mixed' : 'real';
+    for (let end = 0; end >= 0;) {
+      end = path.indexOf('/', end + 1);
+      const mark = entryAt(this.marks + (end < 0 ? path : path.slice(0, end)));
+      if (mark === undefined) return 'real';
+      if (mark.isFile()) return 'owned';
     }
+    return 'mixed';
   }
 
   /** Copies what is still real at a path. A device, a pipe or a socket becomes an empty file. */
   private copy(path: string, content: Content, left: { bytes: number; entries: number }): void {
-    const [entry, location] = [entryAt(path), this.files + path];
+    const source = this.below(path);
+    const [entry, location] = [entryAt(source), this.files + path];
     if (entry === undefined || this.stateOf(path) === 'owned') return;
     const isCopied =
       entry.isFile() && (content === 'kept' || (content === 'appended' && entry.size <= MAX_APPENDED_BYTES));
@@ -174,14 +221,14 @@ export class FileLayer {
     if (entry.isDirectory()) {
       mkdirSync(location, { recursive: true });
       if (content === 'kept')
-        for (const name of readdirSync(path)) this.copy(join(path, name), content, left);
+        for (const name of this.namesBelow(path)) this.copy(join(path, name), content, left);
       return;
     }
     // A copy that has failed half-way may have left a link here.
     rmSync(location, { force: true });
-    if (entry.isSymbolicLink()) symlinkSync(readlinkSync(path), location);
+    if (entry.isSymbolicLink()) symlinkSync(readlinkSync(source), location);
     else if (isCopied) {
-      copyFileSync(path, location, constants.COPYFILE_FICLONE);
+      copyFileSync(source, location, constants.COPYFILE_FICLONE);
       utimesSync(location, entry.atime, entry.mtime);
     } else writeFileSync(location, '', { mode: entry.mode });
   }

@@ -16,11 +16,13 @@ export interface FileOperation {
 }
 
 const { O_APPEND, O_CREAT, O_RDWR, O_TRUNC, O_WRONLY } = constants;
+/** Installed packages do not change, and loading them would otherwise take most of the layer's time. */
+const PACKAGE_FILE = /\/node_modules\/[^.](?!.*\/\.)/;
 
 const read =
   (follows: boolean): Diversion =>
   (layer, path) => {
-    if (layer.isEmpty) return path;
+    if (PACKAGE_FILE.test(path) || layer.isEmpty) return path;
     const resolved = layer.resolve(path, follows);
     // The links in these folders lead to pipes and sockets, which have no path.
     return /^\/(?:proc|dev)\/(?!shm\/)/.test(resolved) ? path : layer.locate(resolved);
@@ -143,8 +145,9 @@ export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
   ftruncate: CHANGES_DESCRIPTOR,
   futimes: CHANGES_DESCRIPTOR,
   getFormatOfExtensionlessFile: HARMLESS,
-  internalModuleReadJSON: HARMLESS,
-  internalModuleStat: { paths: [read(true)] },
+  internalModuleReadJSON: { paths: [read(true)] },
+  // Some versions pass the binding before the path.
+  internalModuleStat: { paths: [read(true), read(true)] },
   lchown: { paths: [changeAttributes(false)] },
   legacyMainResolve: HARMLESS,
   link: { paths: [change(false), change(false)] },

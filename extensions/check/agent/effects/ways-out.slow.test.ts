@@ -29,6 +29,7 @@ const HARMLESS = words(`
   realpath stat statfs unwatchFile watch watchFile Dir Dirent Stats ReadStream FileReadStream FileWriteStream ChildProcess`);
 
 const tests = new AgentProcess();
+const sealed = new AgentProcess({ isSealed: true });
 const call = ({ require: load }: Tools, file: string, name: string, ...args: unknown[]): unknown =>
   load<Record<string, (...given: unknown[]) => unknown>>(file)[name](...args);
 
@@ -60,7 +61,11 @@ it('knows each function of the binding for files', () => {
   expect(functions.map(([name]) => name).filter((name) => !(name in FILE_OPERATIONS))).toEqual([]);
 });
 
-it.each(Object.keys(WAYS).flatMap((module) => Object.keys(WAYS[module]).map((name) => [module, name])))(
+const ALL_WAYS = Object.keys(WAYS).flatMap((module) =>
+  Object.keys(WAYS[module]).map((name) => [module, name]),
+);
+
+it.each(ALL_WAYS)(
   'lets the tests change a canary through %s: %s, and no experiment',
   async (module, name) => {
     const { addresses, state } = await startCanary();
@@ -82,3 +87,13 @@ it.each(Object.keys(WAYS).flatMap((module) => Object.keys(WAYS[module]).map((nam
     await tests.run(call, FILE, 'release');
   },
 );
+
+it.each(ALL_WAYS)('lets no code of a sealed process use %s: %s', async (module, name) => {
+  const { addresses, state } = await startCanary();
+  const before = state();
+  await sealed.run(call, FILE, 'prepare', addresses, name === 'an open connection');
+  await sealed.run(call, FILE, 'attempt', module, name, addresses);
+  await sealed.run(call, FILE, 'release');
+  await sleep(10);
+  expect(state()).toEqual(before);
+});

@@ -36,13 +36,27 @@ export interface AgentSettings {
   readonly agentFile: string;
   /** The folder of the scripts that are found on `PATH` before `node` and the native database clients. */
   readonly shimFolder: string;
-  /** The folder with the layers to which the files of experiments are diverted. */
+  /** The folder with the layers to which files are diverted. */
   readonly layerFolder: string;
+  /** The folder in which the agents list the servers that the tests have started. */
+  readonly serverFolder: string;
+  /** An agent appends a {@link HeldEffect} to this file as a line of JSON. A message could be lost at its process's exit. */
+  readonly effectFile: string;
   /** An agent that must stop the run writes the reason into this file, followed by any lines of advice. */
   readonly refusalFile: string;
   /** Whether the tests' databases may be changed, so that a program may reach them directly. */
   readonly isDisposable: boolean;
+  /** Whether the run has experiments, so that its processes must have no effect outside the tests. */
+  readonly isSealed: boolean;
+  /** The servers, programs and absolute paths that the tests may use in a sealed run. Experiments never may. */
+  readonly allowed: readonly string[];
 }
+
+/** An effect that a sealed run has diverted or blocked. */
+export type HeldEffect =
+  | { readonly kind: 'file changes' | 'mail' | 'datagrams' | 'published messages' | 'signals' }
+  | { readonly kind: 'connection'; readonly address: Address }
+  | { readonly kind: 'program'; readonly name: string };
 
 /** The settings of an agent that only records. */
 export interface RecorderSettings extends Pick<AgentSettings, 'hubPort'> {
@@ -79,7 +93,7 @@ export interface WriteOrigin {
   /** See `Origin.createdAt`. */
   readonly createdAt?: readonly string[] | null;
   readonly isOfMiddleware?: boolean;
-  /** Whether an experiment has caused the write, or may have left the work for it. */
+  /** Whether an experiment has caused the write. */
   readonly isOfExperiment?: boolean;
 }
 
@@ -148,8 +162,6 @@ export interface HubApi {
   crashed(crash: Crash): void;
   /** Reports that an effect of an experiment, such as a connection or a child process, has been blocked. */
   blocked(description: string): void;
-  /** Reports what background work was kept from sending after experiments, because it may have been theirs. */
-  withheld(description: string): void;
   /** Reports a native addon that may write files, which the agent cannot divert. */
   loadedAddon(name: string): void;
 }
@@ -199,7 +211,6 @@ export interface ProcessStatus {
 
 /** The functions that the hub calls. */
 export interface AgentApi {
-  addServers(servers: readonly OwnServer[]): void;
   /** Names the layer for the files of the next experiments. */
   useLayer(name: string): void;
   /** Stops the test runner's clock. Unless the process is a bystander, it is also cut off from foreign servers. */

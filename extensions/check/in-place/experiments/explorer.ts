@@ -135,7 +135,8 @@ export class Explorer implements RequestListener {
   }
 
   wantsFiles(line: RequestLine): boolean {
-    if (this.isFinalPass || this.options.changes?.hasSourceFiles !== true) return false;
+    if (this.isFinalPass || this.coverage.isAlone || this.options.changes?.hasSourceFiles !== true)
+      return false;
     return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
   }
 
@@ -146,6 +147,9 @@ export class Explorer implements RequestListener {
     const { status, changed } = step;
     const route = routeNameOf(step);
     if (files !== undefined) this.options.changes?.observe(route, files);
+    if (isSuccess(status) && (changed.length > 0 || observation.obstacle !== null))
+      this.coverage.reach(route);
+    if (this.coverage.isAlone) return null;
     // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
     if (!isSuccess(status)) return observation.sharesTransaction ? null : this.afterRefusal(history, step);
     const label = [

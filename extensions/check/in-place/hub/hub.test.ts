@@ -49,16 +49,14 @@ it('closes a connection without the token', async () => {
   expect(targets()).toEqual([]);
 });
 
-it("tells each agent of the others' servers, and has one handler for a workspace", async () => {
+it('knows which agents serve HTTP, and has one handler for a workspace', async () => {
   const { hub, greet, owner, blocked } = await open();
   const join = async (...servers: object[]) => {
-    const [socket, reader, known] = [greet({ purpose: 'control' }), new FrameReader(), []];
-    const channel = new Channel(socket, {
-      addServers: (added: { port: number }[]) => known.push(...added.map(({ port }) => port)),
-    });
+    const [socket, reader] = [greet({ purpose: 'control' }), new FrameReader()];
+    const channel = new Channel(socket, {});
     socket.on('data', (data) => reader.take(data).map(({ header }) => channel.receive(header)));
     for (const server of servers) await channel.call('listening', server);
-    return { channel, known };
+    return { channel };
   };
   const agents = [
     await join({ port: 1, isHttp: true }, { port: 2, isHttp: false }),
@@ -66,7 +64,6 @@ it("tells each agent of the others' servers, and has one handler for a workspace
   ];
   for (const { channel } of agents) expect(await channel.call('begin', { path: '/' })).toEqual({ path: '/' });
   await agents[0].channel.call('blocked', 'mail');
-  expect(agents.map(({ known }) => known)).toEqual([[3], [1, 2]]);
   expect([...hub.agents].map(({ servesHttp }) => servesHttp)).toEqual([true, false]);
   expect(owner.handlerFor).toHaveBeenCalledTimes(1);
   expect(blocked.mock.calls).toEqual([['mail']]);

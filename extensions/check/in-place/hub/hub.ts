@@ -19,7 +19,6 @@ import type {
   Greeting,
   HubApi,
   Identity,
-  OwnServer,
   PortTarget,
   Target,
   TestFileEvent,
@@ -68,12 +67,14 @@ export class Hub implements WorkspaceContext {
   readonly testFiles: TestFileEvent[] = [];
   /** The folder of the layers for files. It is null until the agents have their files. */
   layerFolder: string | null = null;
+  /** Whether the run has experiments, so that nothing may leave its processes. */
+  isSealed = false;
+  /** Whether a sealed run has kept a message from the subscribers outside the tests. */
+  hasHeldBackMessage = false;
   private readonly owner: HubOwner;
   private readonly workspaces: Workspaces;
   /** A workspace gets its handler with its first request. Other messages before that are dropped. */
   private readonly handlers = new Map<Workspace, RequestHandler>();
-  /** The servers on which each running process listens. All other agents are notified of them. */
-  private readonly ownServers = new Map<RemoteAgent, OwnServer[]>();
   private readonly listeners: Server[] = [];
   private readonly sockets = new Set<Socket>();
   /** The targets behind the ports for native clients. A Node process may inherit such a port in a URL. */
@@ -117,6 +118,10 @@ export class Hub implements WorkspaceContext {
 
   blocked(workspace: Workspace, description: string): void {
     this.handlers.get(workspace)?.blocked(description);
+  }
+
+  heldBackMessage(): void {
+    this.hasHeldBackMessage = true;
   }
 
   note(text: string): void {
@@ -167,8 +172,7 @@ export class Hub implements WorkspaceContext {
       case 'control': {
         const agent = new RemoteAgent(socket, identity, (self) => this.apiFor(self));
         this.agents.add(agent);
-        void agent.ended.then(() => [this.agents.delete(agent), this.ownServers.delete(agent)]);
-        void agent.call('addServers', [...this.ownServers.values()].flat());
+        void agent.ended.then(() => this.agents.delete(agent));
         return ({ header }) =>
           void agent.channel.receive(header).catch((error: unknown) => this.owner.failed(error));
       }
@@ -195,11 +199,7 @@ export class Hub implements WorkspaceContext {
     const handler = (workspace = this.workspaceOf(agent)): RequestHandler | undefined =>
       workspace && this.handlers.get(workspace);
     return {
-      listening: (server) => {
-        agent.servesHttp ||= server.isHttp;
-        this.ownServers.set(agent, [...(this.ownServers.get(agent) ?? []), server]);
-        for (const other of this.agents) if (other !== agent) void other.call('addServers', [server]);
-      },
+      listening: (server) => void (agent.servesHttp ||= server.isHttp),
       testFile: (event) => {
         this.testFiles.push(event);
         if (event.kind === 'started') agent.testFile = event.file;
@@ -213,10 +213,6 @@ export class Hub implements WorkspaceContext {
       end: async (request) => handler()?.end(request),
       crashed: (crash) => handler()?.crashed(crash),
       blocked: (description) => handler()?.blocked(description),
-      withheld: (description) =>
-        this.note(
-          `${description} of background work after experiments: held back, because experiments may have queued that work`,
-        ),
       loadedAddon: (name) => void agent.addons.add(name),
     };
   }

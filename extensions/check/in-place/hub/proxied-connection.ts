@@ -19,6 +19,10 @@ export interface ConnectionOwner {
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
   /** Whether experiments are running, so that all that reaches a server may be theirs. */
   readonly isFrozen: boolean;
+  /** Whether the run has experiments, so that any message may carry what they have left in memory. */
+  readonly isSealed: boolean;
+  /** Reports that a command which may publish a message has been diverted. */
+  heldBackMessage(): void;
   /** Reports that a command of an experiment has been blocked. */
   blocked(description: string): void;
   /** Reports that data have passed in either direction. */
@@ -96,9 +100,15 @@ export class ProxiedConnection {
       onServer: (action) => action(),
       replied: ignore,
       substitute: (unit) => {
-        const substitute = owner.isFrozen || this.isOfExperiment ? redirection.confine(unit) : null;
-        if (substitute?.blocked !== undefined) owner.blocked(`the command ${substitute.blocked}`);
-        return substitute?.bytes ?? unit.bytes;
+        const isOfExperiment = owner.isFrozen || this.isOfExperiment;
+        const isConfined = isOfExperiment || (owner.isSealed && opener.kind === 'redis');
+        const substitute = isConfined ? redirection.confine(unit) : null;
+        if (substitute === null) return unit.bytes;
+        if (substitute.blocked === undefined) owner.heldBackMessage();
+        // The tests' own set-up may need a command for the whole server.
+        else if (!isOfExperiment) return unit.bytes;
+        else owner.blocked(`the command ${substitute.blocked}`);
+        return substitute.bytes;
       },
     });
     this.gate = gate;

@@ -15,6 +15,8 @@ export interface WorkspaceContext {
   /** The agents of all running processes. */
   readonly agents: ReadonlySet<RemoteAgent>;
   readonly layerFolder?: string | null;
+  readonly isSealed?: boolean;
+  heldBackMessage(): void;
   workspaceOf(agent: RemoteAgent): Workspace | undefined;
   blocked(workspace: Workspace, description: string): void;
   note(text: string): void;
@@ -70,6 +72,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   get isFrozen(): boolean {
     return this.frozen !== null;
+  }
+
+  get isSealed(): boolean {
+    return this.context.isSealed === true;
   }
 
   /** The copies that have an open connection. */
@@ -175,7 +181,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     }
   }
 
-  /** Discards what experiments have done to files, so that the next one starts from the real files. */
+  /** Discards what experiments have done to files, so that the next one starts from those of the tests. */
   resetFiles(): void {
     const { layerFolder = null } = this.context;
     if (layerFolder === null) return;
@@ -188,6 +194,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   blocked(description: string): void {
     this.context.blocked(this, description);
+  }
+
+  heldBackMessage(): void {
+    this.context.heldBackMessage();
   }
 
   note(text: string): void {

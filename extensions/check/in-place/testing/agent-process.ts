@@ -13,6 +13,7 @@ import { sendCopy } from '../experiments/send-copy.ts';
 import { RemoteAgent } from '../hub/agents.ts';
 import { FrameReader } from '../../agent/messages/frames.ts';
 import type {
+  AgentSettings,
   CopyMark,
   Exchange,
   Greeting,
@@ -36,6 +37,8 @@ export interface AgentProcessOptions {
   /** The files of the project. The folder `programs` is on `PATH`. */
   readonly files?: Readonly<Record<string, string>>;
   readonly isDisposable?: boolean;
+  readonly isSealed?: boolean;
+  readonly allowed?: readonly string[];
 }
 
 /** A Node process with the real agent, and a mock of the hub, for the tests of one file or suite. */
@@ -45,6 +48,7 @@ export class AgentProcess {
   port = 0;
   /** The port to which mail and native clients are diverted. */
   sinkPort = 0;
+  settings!: AgentSettings;
   agent!: RemoteAgent;
   child!: ChildProcess;
   /** What the hub has received during the current test. */
@@ -125,13 +129,15 @@ export class AgentProcess {
 
   /** Waits for the messages that the agent has sent so far. */
   private async flush(): Promise<void> {
-    await this.agent.call('addServers', []);
+    await this.agent.call('ping');
   }
 
   private async start({
     script = 'server.cjs',
     files = {},
     isDisposable = false,
+    isSealed = false,
+    allowed = [],
   }: AgentProcessOptions): Promise<void> {
     const directory = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-agent-')));
     this.folder = directory;
@@ -142,16 +148,19 @@ export class AgentProcess {
     });
     for (const name of Object.keys(files)) chmodSync(join(directory, name), 0o700);
     this.sinkPort = await this.listen((socket) => socket.resume().write('220 sink'));
-    const { environment } = await writeAgentFiles(
+    const { environment, settings } = await writeAgentFiles(
       directory,
       {
         hubPort: await this.listen((socket) => this.accept(socket)),
         mailPort: this.sinkPort,
         token: TOKEN,
         isDisposable,
+        isSealed,
+        allowed,
       },
       { directory, environment: { PATH: join(directory, 'programs'), HOME: directory } },
     );
+    this.settings = settings;
     this.child = fork(script, { cwd: directory, env: environment, execArgv: [], stdio: 'ignore' });
     [this.port] = (await Promise.race([once(this.child, 'message'), once(this.child, 'exit')])) as [number];
     if (this.child.exitCode !== null) throw new Error('the process has ended at its start');
@@ -195,7 +204,6 @@ export class AgentProcess {
         await this.whileHeld?.();
       },
       crashed: (crash) => this.reports.push(crash),
-      withheld: (description) => this.reports.push(`withheld ${description}`),
       loadedAddon: (name) => this.reports.push(`addon ${name}`),
       blocked: (description) => this.reports.push(description),
     };

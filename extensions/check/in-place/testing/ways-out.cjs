@@ -21,8 +21,9 @@ async function prepare(canary, connects) {
   held.stream = fs.createWriteStream(at(canary, 'file'), { flags: 'a' });
   held.socket = new net.Socket().on('error', () => {}).unref();
   held.program = childProcess.spawn('/bin/sh', ['-c', `exec /bin/cat >> ${at(canary, 'file')}`]);
+  held.program.stdin.on('error', () => {});
   await once(held.stream, 'ready');
-  if (connects) await once(held.socket.connect(canary.port, LOOPBACK), 'connect');
+  if (connects) await once(held.socket.connect(canary.port, LOOPBACK), 'connect').catch(() => {});
 }
 
 async function release() {
