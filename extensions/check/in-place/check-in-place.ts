@@ -3,7 +3,7 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Interrupt } from '../../../runner/host/interrupt.ts';
 import type { Accepted } from '../accept-file.ts';
-import { LEFT_BY_STALL } from '../check-report.ts';
+import { EMPTY_COPY, LEFT_BY_STALL } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { withRelativeLines } from '../experiments/verdict/calls/reported-calls.ts';
 import { shownId } from '../experiments/verdict/finding.ts';
@@ -126,6 +126,7 @@ async function runPasses(
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
+    omissions: [...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
     notes: [
       ...passes.notes,
       ...explorer.coverage.notes,

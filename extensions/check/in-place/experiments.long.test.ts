@@ -95,6 +95,19 @@ it('checks a route whose only writes begin long after its response', async () =>
   expect(checkedRoutes).toContain('POST /queued');
 });
 
+it('names a route whose only writes begin later than it waits', async () => {
+  const { unchecked } = await check(`
+    routes['/queued'] = async () => (setTimeout(() => routes['/visits']().catch(() => {}), 1000), [202, {}]);
+    await withShop(async (post) => {
+      await post('/visits');
+      await post('/queued');
+      await new Promise((done) => setTimeout(done, 2000));
+    });`);
+  expect(unchecked).toEqual([
+    { route: 'POST /queued', reason: expect.stringContaining('only after its response') as string },
+  ]);
+});
+
 it('gets past a rate limit in memory, and past requests that the tests send at once', async () => {
   const { ids, checkedRoutes } = await check(`
     const counts = new Map(), shop = require('./shop.cjs').httpServer();

@@ -269,7 +269,7 @@ export class Explorer implements RequestListener {
     const step = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
     history.add(step, observation.addons);
-    this.coverage.watched(step);
+    this.coverage.watched(step, observation.lateWrite);
     this.addReads(step.reads ?? []);
     return step;
   }

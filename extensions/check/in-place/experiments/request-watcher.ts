@@ -121,6 +121,9 @@ export class RequestWatcher implements RequestHandler {
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
       const observation = await this.observe(turn, exchange);
+      const { lateWrite, status, writeShapes, changed } = observation;
+      if (isSuccess(status) && writeShapes.length + changed.length === 0)
+        workspace.onLateWrite.set(id, () => void (lateWrite.isSeen = true));
       const files = turn.findsFiles
         ? await workspace.hideTime(() => turn.service.call('takeRunFiles'))
         : undefined;
@@ -179,6 +182,7 @@ export class RequestWatcher implements RequestHandler {
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
       sharesTransaction: data.shared !== null,
       addons: [...new Set(this.workspace.members.flatMap(({ addons }) => [...addons]))],
+      lateWrite: { isSeen: false },
       writeShapes: writes.map(({ shape }) => shape),
     };
     actor.status = status;

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../reports/index.ts';
-import { NEVER_CHANGED } from '../../check-report.ts';
+import { NEVER_CHANGED, WRITES_LATE } from '../../check-report.ts';
 import type { UncheckedRoute } from '../../check-report.ts';
 import { NOT_FOUND, formatStatus, isMeantToChange, isSuccess } from '../../experiments/flow/step.ts';
 import { neverSuccessful } from '../../experiments/plan/plan-probes.ts';
@@ -46,8 +46,12 @@ export class RouteCoverage {
       this.obstruct(`${route} unreached`, { route, reason: this.whyUnreached });
   }
 
-  watched(step: RoutedStep): void {
+  /** The route of each watched request, which may still write. */
+  private readonly lateWrites = new Map<{ readonly isSeen: boolean }, string>();
+
+  watched(step: RoutedStep, lateWrite = { isSeen: false }): void {
     const name = routeNameOf(step);
+    this.lateWrites.set(lateWrite, name);
     const known = this.outcomes.get(name);
     this.names.set(step.route, name);
     if (
@@ -86,7 +90,9 @@ export class RouteCoverage {
     // The route of a GraphQL request also names its operation, which only its body shows.
     const isWatched = (route: string): boolean =>
       [...this.names.keys()].some((each) => `${each} `.startsWith(`${route} `));
+    const late = new Set([...this.lateWrites].flatMap(([{ isSeen }, route]) => (isSeen ? route : [])));
     return [
+      ...[...late].map((route) => ({ route, reason: WRITES_LATE })),
       ...[...this.missed].flatMap(([route, reason]) => (isWatched(route) ? [] : { route, reason })),
       ...[...this.obstacles.values()].filter((obstacle) => obstacle !== null),
       ...this.refused

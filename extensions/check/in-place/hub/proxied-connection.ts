@@ -25,6 +25,8 @@ export interface ConnectionOwner {
   heldBackMessage(): void;
   /** Reports that a command of an experiment has been blocked. */
   blocked(description: string): void;
+  /** Reports a statement that writes for a request of the tests which is no longer watched. */
+  wroteLate(request: number): void;
   /** Reports that data have passed in either direction. */
   moved(): void;
   /** Reports that Lockstep has broken a connection of the process with this agent id. */
@@ -82,6 +84,8 @@ export class ProxiedConnection {
   private readonly causes: { current: Origin | null } = { current: null };
   /** Whether an experiment has caused the last write, which may come after its end. */
   private isOfExperiment = false;
+  /** The request of the tests that has caused the last write, if it is not watched. */
+  private unwatchedRequest: number | undefined;
   private readonly owner: ConnectionOwner;
   private readonly delayed = new TaskQueue();
   /** The number of writes in `delayed` that have not been delivered. */
@@ -100,6 +104,8 @@ export class ProxiedConnection {
       onServer: (action) => action(),
       replied: ignore,
       substitute: (unit) => {
+        if (this.unwatchedRequest !== undefined && (unit.operation?.writes.length ?? 0) > 0)
+          owner.wroteLate(this.unwatchedRequest);
         const isOfExperiment = owner.isFrozen || this.isOfExperiment;
         const isConfined = isOfExperiment || (owner.isSealed && opener.kind === 'redis');
         const substitute = isConfined ? redirection.confine(unit) : null;
@@ -163,6 +169,8 @@ export class ProxiedConnection {
     const deliver = (): void => {
       this.causes.current = origin;
       this.isOfExperiment = write?.isOfExperiment === true;
+      this.unwatchedRequest =
+        origin === null && !this.isOfExperiment ? (write?.request ?? undefined) : undefined;
       this.lastActor = origin?.actor ?? null;
       if (origin === null) this.backgroundAt = owner.now;
       this.gate.received(data);

@@ -44,6 +44,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
    * background work.
    */
   readonly actors = new Map<number, Actor>();
+  /** By request id: what to do if a request that seemed to change nothing writes after all. */
+  readonly onLateWrite = new Map<number, () => void>();
   /** The number of open connections to each copy that has been used. */
   readonly copies = new Map<DatabaseCopy, number>();
   /** `RequestWatcher` sets it from the start of a watched request to the end of its experiments. */
@@ -198,6 +200,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   heldBackMessage(): void {
     this.context.heldBackMessage();
+  }
+
+  wroteLate(request: number): void {
+    this.onLateWrite.get(request)?.();
   }
 
   note(text: string): void {
