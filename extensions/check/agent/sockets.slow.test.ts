@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
 import { AgentProcess, COPY_ID, REQUEST_ID } from '../in-place/testing/agent-process.ts';
 import type { Tools } from '../in-place/testing/agent-tools.ts';
 import { eventually } from '../in-place/testing/eventually.ts';
@@ -234,5 +235,23 @@ describe('a server of the tests', () => {
       await tests.run(({ kept }: Tools) => void kept.socket.destroy());
       await eventually(isIdle);
     });
+  });
+});
+
+describe('a sealed process', () => {
+  const sealed = new AgentProcess({ isSealed: true });
+
+  it.each([null, 'localhost'])('reaches its server on %s before that has announced itself', async (host) => {
+    const echo = async ({ require }: Tools, port: number, name: string | null) => {
+      const net = require('node:net');
+      const server = net.createServer((client) => client.pipe(client)).listen(port, name ?? undefined);
+      const socket = net.connect(port, 'localhost').end('hello');
+      return String(
+        await require('node:events')
+          .once(socket, 'data')
+          .finally(() => server.close()),
+      );
+    };
+    expect(await sealed.run(echo, await freePort(), host)).toBe('hello');
   });
 });

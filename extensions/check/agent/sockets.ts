@@ -2,7 +2,7 @@ import { Server as HttpServer } from 'node:http';
 import { Server, Socket } from 'node:net';
 import { encodeFrame } from './messages/frames.ts';
 import { formatAddress } from './messages/messages.ts';
-import type { Address, Greeting, Target, WriteOrigin } from './messages/messages.ts';
+import type { Address, Greeting, OwnServer, Target, WriteOrigin } from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
 import type { Agent } from './agent.ts';
 import { now, sleep } from './clock.ts';
@@ -40,6 +40,8 @@ export class Sockets {
   private readonly agent: Agent;
   private readonly crashes: CrashGuard;
   private readonly outgoing = new WeakMap<Socket, Outgoing>();
+  /** The servers that look up their host before they listen, each with the connections that wait for that. */
+  private readonly starting = new Map<Server, (() => void)[]>();
 
   constructor(agent: Agent, crashes: CrashGuard) {
     this.agent = agent;
@@ -62,8 +64,17 @@ export class Sockets {
       if (route?.to === 'foreign server') this.received(route.connection, bytesOf(args));
       return push(...args);
     });
+    // A test may connect before the event, as supertest does.
+    patch<Server>(Server.prototype, 'listen', (server, args, listen) => {
+      const result = listen(...args);
+      // The server for copies hides its events from the agent.
+      if (server.listening) this.agent.servers.add(ownServerOf(server));
+      else if (!Object.hasOwn(server, 'emit')) this.starting.set(server, this.starting.get(server) ?? []);
+      return result;
+    });
     patch<Server>(Server.prototype, 'emit', (server, args, emit) => {
       if (args[0] === 'listening') this.listening(server);
+      if (['listening', 'error', 'close'].includes(args[0] as string)) this.started(server);
       return emit(...args);
     });
   }
@@ -74,14 +85,16 @@ export class Sockets {
   }
 
   private listening(server: Server): void {
-    const address = server.address();
-    if (address === null) return;
-    const own = {
-      port: typeof address === 'string' ? address : address.port,
-      isHttp: server instanceof HttpServer,
-    };
+    if (server.address() === null) return;
+    const own = ownServerOf(server);
     this.agent.servers.add(own);
     void this.agent.hub.call('listening', own);
+  }
+
+  private started(server: Server): void {
+    const waiting = this.starting.get(server) ?? [];
+    this.starting.delete(server);
+    for (const connect of waiting) connect();
   }
 
   private connect(socket: Socket, args: unknown[], connect: AnyFunction): unknown {
@@ -127,6 +140,15 @@ export class Sockets {
       return connect(...args);
     }
     const isSealedOff = seal.isOn && own === undefined && !seal.allowsServer(address);
+    const [waiting] = this.starting.values();
+    if (isSealedOff && !isMail && waiting !== undefined) {
+      const context = contexts.getStore();
+      Reflect.set(socket, 'connecting', true);
+      waiting.push(
+        () => void (socket.destroyed || contexts.run(context, () => this.connect(socket, args, connect))),
+      );
+      return socket;
+    }
     const isKeptIn = isSealedOff || isolation.applies;
     const isDiverted = isKeptIn && isMail && !('encrypted' in socket);
     if (isSealedOff) seal.holdBack(isDiverted ? { kind: 'mail' } : { kind: 'connection', address });
@@ -242,6 +264,14 @@ export class Sockets {
       code: 'ECONNREFUSED',
     });
   }
+}
+
+function ownServerOf(server: Server): OwnServer {
+  const address = server.address();
+  return {
+    port: typeof address === 'string' ? address : Number(address?.port),
+    isHttp: server instanceof HttpServer,
+  };
 }
 
 /** Lets a connection attempt fail as a refused one does: later, and after the caller has added its listeners. */

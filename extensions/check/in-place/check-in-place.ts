@@ -181,11 +181,11 @@ async function runAlone(
   const { isStopped } = explorer.options;
   const missing = describeMissing(passes.heldEffects);
   if (isStopped()) return;
+  if (missing !== undefined) passes.notes.add(`what the tests may have left out, because ${missing}`);
   if (isSinglePass || passes.hasChangedOriginal) {
     passes.omitRunAlone(
       isSinglePass ? '--single-pass allows no run without experiments' : 'an original has changed',
     );
-    if (missing !== undefined) passes.notes.add(`what the tests may have left out, because ${missing}`);
     return;
   }
   host.progress.notes(['Running it again without experiments, so that the tests have their own effects']);

@@ -50,7 +50,7 @@ it('works through a pooler for a role that owns nothing, isolates the experiment
   );
   const directory = shopProject(`login.userOf = () => 'ann';
     assert.equal(await new (require('ioredis'))(process.env.REDIS_URL).incr('runs'), 6);
-    routes['/pay'] = () => fetch('http://127.0.0.1:${payments.port}/charges').then(routes['/visits']);
+    routes['/pay'] = () => fetch('http://127.0.0.1:${payments.port}/charges').catch(() => {}).then(routes['/visits']);
     await withShop(async (post) => {
       assert.deepEqual(await post('/orders', { item: 'lamp' }), [201, { id: 4 }]);
       assert.deepEqual(await post('/pay'), [200, { value: 43 }]);
