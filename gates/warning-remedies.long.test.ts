@@ -294,7 +294,7 @@ const DOUBTS: Record<string, Case> = {
       'idle.mjs': 'setInterval(() => {}, 1e6);',
     },
     rightFiles: { 'idle.mjs': server('') },
-    says: 'the connection from app to idle:80, because it was always refused',
+    says: 'the connection from app to idle, because it was always refused',
   },
   'connections that are left open': {
     wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m'",

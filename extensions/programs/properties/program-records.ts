@@ -140,8 +140,9 @@ function isExempt(message: string, { program, isUncaught, isBlanket, hasFault }:
   // Any other uncaught error violates `no-crash`. The message may lack the code or the cause that has matched.
   if (tolerate !== undefined && (isUncaught || isTolerated(message, tolerate))) return true;
   if (isProgrammingError(message) || ASSERTION.test(message)) return false;
-  // An uncaught error that no option accepts has ended a start. A server may choose to exit when it cannot write.
-  return isUncaught ? hasFault && !isBlanket : program?.files.disk.isFull === true;
+  // An exit of the user's program that no option accepts has ended a start, or has failed the run.
+  const isJudged = program?.invocation.restart === undefined && sessionsOf(program) === undefined;
+  return isUncaught ? hasFault && !isBlanket : (hasFault && isJudged) || program?.files.disk.isFull === true;
 }
 
 /** Failed assertions come first, and then the other uncaught errors, because a program has not chosen to exit on those. */

@@ -2,12 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { SECOND, defineExcuse } from '../../../sim/index.ts';
 import type {
+  Excuse,
   Fault,
   Micros,
   Monitor,
   NodeIndex,
   ProcessTypes,
   PropertyFamily,
+  PropertyInfo,
   Reporter,
   ViolationDetail,
   WorldView,
@@ -18,7 +20,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import { Contacts } from './contacts.ts';
-import { isServed } from './responses.ts';
+import { ANSWERS_IN_THE_END, isServed } from './responses.ts';
 import { RecoveryWait } from './recovery/recovery-wait.ts';
 import { ExitJudge } from './exit-judge.ts';
 
@@ -212,6 +214,17 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       failing.count > 1 ? this.deadlineOf(failing) : end,
     );
     return Math.min(end + 5 * SECOND, Math.max(end, ...deadlines));
+  }
+
+  /** A program that rightly waits for an operator serves none of its own requests. Those of other nodes must succeed. */
+  excuseFor({ id }: PropertyInfo, violation: ViolationDetail): Excuse | null {
+    if (id !== ANSWERS_IN_THE_END) return null;
+    const [, host] = /:\/\/([^/:?#]+)/.exec(violation.cause ?? '') ?? [];
+    const isTarget = (node: NodeIndex): boolean =>
+      host === undefined ? node === violation.node : this.view.name(node) === host;
+    return this.failingNodes().some(([node, failing]) => isTarget(node) && this.needsOperator(node, failing))
+      ? DISK_LOST
+      : null;
   }
 
   onEnd(): void {

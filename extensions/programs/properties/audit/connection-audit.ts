@@ -8,7 +8,7 @@ import { missingHostHint, missingServerHint } from '../../os/tcp/missing-server.
 import { isSegment } from '../../os/tcp/segment.ts';
 import { programOf } from '../../runtime/program-states.ts';
 
-/** A port that a program has tried to reach. `to` is null for its own machine. */
+/** A node that a program has tried to reach, at first on `port`. `to` is null for one port of its own machine. */
 interface Target {
   readonly from: NodeIndex;
   readonly to: NodeIndex | null;
@@ -20,7 +20,7 @@ interface Target {
 const UNKNOWN_HOST = /^getaddrinfo ENOTFOUND ([^\s:]+): (.*)/s;
 const LOCAL_REFUSAL = /^connect ECONNREFUSED (?:127\.0\.0\.1|::1):(\d+)/;
 
-/** Each port that refuses a server without any fault must accept it in some run. The code that needs it is untested otherwise. */
+/** Each node that refuses a server without any fault must accept it in some run. The code that needs it is untested otherwise. */
 export function connectionAudit({ system: { names, servers } }: AuditedRun): Audit {
   const targets = new Map<string, Target>();
   /** The handshakes in progress, by client and connection. */
@@ -28,7 +28,7 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
   const unknownHosts = new Map<string, ObligationResult>();
   let hasFault = false;
   const targetOf = (from: NodeIndex, to: NodeIndex | null, port: number | string): Target => {
-    const id = `the connection from ${names[from]} to ${to === null ? 'localhost' : names[to]}:${port}`;
+    const id = `the connection from ${names[from]} to ${to === null ? `localhost:${port}` : names[to]}`;
     const target = targets.get(id) ?? { from, to, port, isReached: false, isRefused: false };
     targets.set(id, target);
     return target;
@@ -78,10 +78,10 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
           ([, { from, isReached, isRefused }]) =>
             (isReached || isRefused) && servers.includes(names[from] ?? ''),
         )
-        .map(([id, { isReached }]): ObligationResult => ({
+        .map(([id, { to, port, isReached }]): ObligationResult => ({
           id,
           isMet: isReached,
-          reason: 'because it was always refused',
+          reason: `because it was always refused${to === null ? '' : `, as on port ${port}`}`,
           remedy: 'Correct the address, or add a node that listens there.',
         })),
     ],
