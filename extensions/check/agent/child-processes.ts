@@ -17,6 +17,7 @@ import type { Agent } from './agent.ts';
 import { block } from './effects/block.ts';
 import { locate, unconfinedProgram } from './effects/confined-programs.ts';
 import type { Start } from './effects/confined-programs.ts';
+import { keepEsbuildFromWriting } from './effects/esbuild-service.ts';
 import { SEALED_VARIABLE } from './effects/seal.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';
 import { ISOLATED_VARIABLE } from './isolation.ts';
@@ -103,6 +104,8 @@ export class ChildProcesses {
         } = options as childProcess.SpawnSyncOptions;
         const isHeldBack = (program: string, args: readonly string[], env: Environment): boolean =>
           this.holdsBack({ file: program, args, env, cwd: cwd instanceof URL ? fileURLToPath(cwd) : cwd });
+        if (basename(String(file)) === 'esbuild')
+          keepEsbuildFromWriting(this.agent, Reflect.get(options, 'input'));
         // The program that runs instead would not read any input.
         const idle = { ...options, input: undefined };
         if (shell === false) {

@@ -12,7 +12,7 @@ import type { Launch } from '../launch/redirect-launch.ts';
 /** The functions are saved at startup, because tests may replace them. */
 const { closeSync, openSync, readSync } = fs;
 
-/** These programs have an agent, or compile the code and change no file. */
+/** These programs have an agent, or compile the code. `keepEsbuildFromWriting` confines the service of esbuild. */
 export const NODE_PROGRAM = /^(?:node|p?np[mx]|yarn|corepack|esbuild|(?:schema|migration|query)-engine.*)$/;
 /** These are redirected to the copies, or refused, or are a database server of the tests. */
 const DATABASE_PROGRAMS = [...POSTGRES_PROGRAMS, ...URL_PROGRAMS, ...SERVER_PROGRAMS, ...OTHER_RUNTIMES];
@@ -26,6 +26,14 @@ const READING_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   git: /^(?:describe|diff|log|ls-files|rev-parse|status)\b(?!.*--output)/s,
   openssl: /^version\b/,
 };
+/** With these arguments, a program of the lists above writes a file or starts another one. */
+const WRITING_ARGUMENTS: readonly (readonly [program: RegExp, args: RegExp])[] = [
+  [/^esbuild$/, /^(?!--service=|--version$)/],
+  [/^pg_(?:dump|restore)$/, /(?:^| )(?:-[a-zA-Z]*f|--file)/],
+  [/^psql$/, /(?:^| )(?:-[a-zA-Z]*[oL]|--output|--log-file)|\\(?:[!ogw]|(?:copy|COPY) .* (?:to|TO) )/],
+  [/^pgbench$/, /(?:^| )(?:-l|--log)/],
+  [/^(?:mysql|mariadb|redis-cli)$/, /(?:^| )--(?:tee|rdb|functions-rdb)/],
+];
 const SHELL = /^(?:ba|da|z)?sh$/;
 const HARMLESS_REDIRECTION = /(?:\d?>&\d|\d?>>?\s*\/dev\/null)(?![^\s;&|)])/g;
 const SEPARATORS = ['&&', '||', ';', '|', '&', '(', ')'];
@@ -45,6 +53,8 @@ export interface Start extends Launch {
 export function unconfinedProgram(start: Start, isAllowed: (name: string) => boolean): string | undefined {
   const { file, args } = start;
   const name = basename(file);
+  if (WRITING_ARGUMENTS.some(([program, writes]) => program.test(name) && writes.test(args.join(' '))))
+    return isAllowed(name) ? undefined : name;
   const isKnown =
     file === process.execPath ||
     [NODE_PROGRAM, DATABASE_SERVER, READS_ONLY].some((pattern) => pattern.test(name)) ||

@@ -140,6 +140,19 @@ it("lets a sealed process use its server at a path, and leaves the user's file t
   expect(stateOfFiles(folder)).toEqual(before);
 });
 
+it("keeps esbuild's service from writing a file for a sealed process", async () => {
+  const folder = temporaryProject({});
+  const bundle = async ({ require }: Tools, esbuild: string, outfile: string) => {
+    const { build } = require<{ build(this: void, options: object): Promise<{ errors: unknown[] }> }>(
+      esbuild,
+    );
+    return (await build({ stdin: { contents: 'alert(1)' }, outfile })).errors;
+  };
+  const esbuild = createRequire(import.meta.url).resolve('esbuild');
+  expect(await sealed.run(bundle, esbuild, join(folder, 'app.js'))).toEqual([]);
+  expect(stateOfFiles(folder)).toEqual([]);
+});
+
 it('gives a sealed process a temporary folder that a native program can use', async () => {
   const share = ({ require }: Tools) => {
     const folder = require('node:fs').mkdtempSync(

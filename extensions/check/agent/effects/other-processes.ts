@@ -6,6 +6,7 @@ import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import { block } from './block.ts';
 import { NODE_PROGRAM } from './confined-programs.ts';
+import { keepEsbuildFromWriting } from './esbuild-service.ts';
 
 const { readFileSync } = fs;
 
@@ -50,6 +51,12 @@ export function guardOtherProcesses(agent: Agent): void {
     const result = spawn(...args);
     if (child.pid !== undefined) children.add(child.pid);
     const program = basename(child.spawnfile);
+    if (program === 'esbuild' && child.stdin)
+      patch(
+        child.stdin,
+        'write',
+        (_self, chunks, write) => (keepEsbuildFromWriting(agent, chunks[0]), write(...chunks)),
+      );
     if (child.spawnfile === process.execPath || NODE_PROGRAM.test(program)) return result;
     guard(child, 'kill', ([signal]) => (signal === 0 ? null : `a signal to ${program}`));
     for (const pipe of child.stdio ?? [])
