@@ -35,3 +35,6 @@ export interface Deployment {
 
 /** Returns the deployment of the calling program. */
 export const ownDeployment = (): Deployment => JSON.parse(process.env['DEPLOYMENT'] ?? '') as Deployment;
+
+/** The exit code with which a machine's program asks to be started again. Any other failure of a program fails the run. */
+export const RESTART_CODE = 75;

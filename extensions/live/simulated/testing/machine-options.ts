@@ -1,6 +1,6 @@
 import type { ProgramOptions } from 'lockstep';
 import { AUTHORITY, CERTIFICATES } from './certificates.generated.ts';
-import { HOSTS, PEER_PORT, WEB_PORT } from './deployment.ts';
+import { HOSTS, PEER_PORT, RESTART_CODE, WEB_PORT } from './deployment.ts';
 import type { Deployment } from './deployment.ts';
 
 /** Returns the files and the environment of one of the cluster's machines. */
@@ -8,6 +8,7 @@ export function machineOptions(name: string, deployment: Deployment): ProgramOpt
   const { cert = '', key = '' } = CERTIFICATES[name] ?? {};
   return {
     env: { DEPLOYMENT: JSON.stringify(deployment) },
+    tolerate: [`exit code ${RESTART_CODE}`],
     files: {
       'ca.pem': AUTHORITY,
       'own.pem': cert,

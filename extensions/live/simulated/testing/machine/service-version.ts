@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { RESTART_CODE } from '../deployment.ts';
 
 /** Exists once the machine has the second version of the service. It holds the JSON of {@link isDeclared}. */
 const UPGRADED = '/upgraded';
@@ -13,7 +14,7 @@ export const isDeclared = isUpgraded && readFileSync(UPGRADED, 'utf8') !== 'fals
 /** Installs the second version, and restarts the service. */
 export function upgradeService(declares = true): void {
   writeFileSync(UPGRADED, String(declares), { flush: true });
-  setImmediate(() => process.exit(1));
+  setImmediate(() => process.exit(RESTART_CODE));
 }
 
 /** Exists while the machine is to stay down. */
@@ -25,7 +26,7 @@ const OUTAGE_MS = 8_000;
 /** Ends the process at once, and lets its next start wait. */
 export function goDown(): void {
   writeFileSync(OUTAGE, '', { flush: true });
-  process.exit(1);
+  process.exit(RESTART_CODE);
 }
 
 /** Resolves when the service may start. */

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { addController, allVote, hosts, pick, retry, send } from '../api-client.ts';
-import { ownDeployment } from '../deployment.ts';
+import { RESTART_CODE, ownDeployment } from '../deployment.ts';
 import { check, observe } from '../observations.ts';
 import { DAMAGES } from './damage.ts';
 
@@ -41,7 +41,7 @@ const ADDED = '/added';
 const isReplacement = (): boolean => existsSync(OLD_DATA);
 
 /** Ends the process. A simulated machine restarts only a program that has failed. */
-const restart = (): never => process.exit(1);
+const restart = (): never => process.exit(RESTART_CODE);
 
 function syncFolder(path: string): void {
   const folder = openSync(path, 'r');

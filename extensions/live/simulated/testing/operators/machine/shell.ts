@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { readRecords } from '../../../../storage/records.ts';
+import { RESTART_CODE } from '../../deployment.ts';
 import { SHELL_PORT } from '../service.ts';
 import type { Product, Running, Service, Swap } from '../service.ts';
 
@@ -64,7 +65,7 @@ export class Shell {
 
   /** Ends the process at once. The machine then starts this shell again, but not the product. */
   kill(): void {
-    process.exit(1);
+    process.exit(RESTART_CODE);
   }
 
   async swap(expected: number | null, value: number): Promise<SwapOutcome> {
