@@ -78,7 +78,8 @@ export interface MemberMetrics extends NodeStatus {
   readonly refusedConnections: number;
   /**
    * Why it applies no further commands, or null if it does. A member is suspended if `apply` throws for a command that
-   * has succeeded on another member, or that comes from a higher `machineVersion`.
+   * has succeeded on another member, or that comes from a higher `machineVersion`. It also waits at a command that
+   * throws if a lost leader may have acknowledged it.
    */
   readonly suspension: string | null;
   /** The release of Lockstep that it runs, such as `0.5.0`. */

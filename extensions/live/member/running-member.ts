@@ -232,7 +232,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return {
       ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
       ...this.counts,
-      suspension: this.outcomes.suspension,
+      suspension: this.outcomes.suspension ?? this.outcomes.stall,
       release: RELEASE,
     };
   }

@@ -49,6 +49,17 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     expect(await members.b.read('all')).toEqual(['new']);
   });
 
+  it('the metrics say why the others wait, for as long as they do', async () => {
+    const cluster = await versionedCluster(kind, false, 1, 1, 1);
+    const reasons = () => [cluster.members.b, cluster.members.c].map((each) => each.metrics().suspension);
+    await losePowerAt(cluster, 'bad');
+    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
+    const reason: unknown = expect.stringContaining('may have acknowledged');
+    await eventually(() => expect(reasons()).toEqual([reason, reason]));
+    await cluster.run('a', 1);
+    await eventually(() => expect(reasons()).toEqual([null, null]));
+  });
+
   it('such a command is kept for the member that replaces it', async () => {
     const { local, run, members } = await afterAcknowledgement();
     rmSync(local.path('a'), { recursive: true });

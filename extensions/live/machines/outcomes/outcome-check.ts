@@ -77,6 +77,8 @@ const MANUAL = 'docs/real-machines/raft.md#upgrade-your-service';
 export class OutcomeCheck {
   /** Why this member is suspended, or null if it is not. */
   suspension: string | null = null;
+  /** Why it has waited for several seconds at a command that has thrown, although it is not suspended, or null. */
+  stall: string | null = null;
   readonly failures: OwnFailures;
   readonly leader = new LeaderProgress();
   private readonly port: OutcomePort;
@@ -390,6 +392,7 @@ export class OutcomeCheck {
     clearTimeout(this.retry);
     this.waiting = null;
     this.suspension = null;
+    this.stall = null;
   }
 
   /** Suspends the member if the command that has thrown has succeeded before, or only a newer version can tell. */
@@ -411,7 +414,9 @@ export class OutcomeCheck {
     } else if (needed > this.port.version && (isOverdue || isLeader(raft))) {
       this.suspend(`apply has thrown "${error}" for a command of machineVersion ${needed}`);
     }
-    if (waiting.hasWarned || (known === undefined && !isOverdue)) return;
+    if (known === undefined && !isOverdue) return;
+    this.stall = `apply has thrown "${error}" for a command that an earlier leader with another version of the service may have acknowledged`;
+    if (waiting.hasWarned) return;
     const missing = this.consultation.missing(key).map((peer) => this.port.nameOf(peer));
     if (this.suspension === null && (!isLeader(raft) || missing.length === 0)) return;
     waiting.hasWarned = true;
@@ -419,7 +424,7 @@ export class OutcomeCheck {
       this.warnOfSuspension('restart it with a version of the service that can apply that one');
     else
       this.warn(
-        `apply has thrown "${error}" for a command that an earlier leader with another version of the service may have acknowledged. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}`,
+        `${this.stall}. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}`,
       );
   }
 
