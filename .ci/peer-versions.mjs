@@ -55,6 +55,7 @@ export const counter = (limit) =>
   defineSystem({
     nodes: { a: { timers: [], start: () => 0, step: (count) => count + 1 } },
     requests: { a: ['count'] },
+    responses: 'none',
     properties: [always('below the limit', (world) => (world.state('a') ?? 0) < limit)],
   });
 export default counter(2);

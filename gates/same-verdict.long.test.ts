@@ -38,6 +38,7 @@ export default defineSystem({
     .map((name) => `${name}: counter`)
     .join(', ')} },
   requests: { a: ['add'] },
+  responses: 'none',
   ${when('forbiddenFault', 'atMost: { down: 0 },')}
   findings: () => ({ found: () => [{ kind: 'slow', subjects: [], text: '${WARNING}' }] }),
   properties: [

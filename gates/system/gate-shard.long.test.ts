@@ -46,6 +46,7 @@ function counting(most: number, first = 0): DefinedSystem {
   return defineSystem({
     nodes: { a: process },
     requests: { a: ['next'] },
+    responses: 'none',
     faults: [],
     properties: [
       always<number>(`no node counts beyond ${most}`, (world) => {

@@ -47,6 +47,7 @@ function sending(value: () => unknown, autostart = true): DefinedSystem {
   return defineSystem({
     nodes: { a: process, b: { process, autostart } },
     requests: { b: ['hello'] },
+    responses: 'none',
     faults: [],
     properties: [always('all is well', () => true)],
   });

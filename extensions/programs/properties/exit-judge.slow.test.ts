@@ -44,6 +44,26 @@ it('a fault that a program could outlast does not excuse its exit', async () => 
   expect((await workerThat(GIVING_UP, {}, PAUSE)).violation?.remedy).toContain('tolerate');
 });
 
+it.each([
+  ['exits with 143', 'process.exit(143)'],
+  ['exits with 1 after a while', 'setTimeout(() => process.exit(1), 2000)'],
+  ['raises the signal again', "process.kill(process.pid, 'SIGTERM')"],
+])('a program passes whose handler of SIGTERM %s', async (_name, handler) => {
+  const app = programWith(`process.once('SIGTERM', () => { ${handler} }); setInterval(() => {}, 1000);`);
+  const { violation, programs } = await observedRun(defineSystem({ nodes: { app }, duration: 20 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
+  });
+  expect({ violation, starts: programs?.[0]?.starts }).toEqual({ violation: null, starts: 2 });
+});
+
+it('the exit code of a child process concerns only its parent', async () => {
+  const app = programWith(`import { fork } from 'node:child_process';
+    if (process.send) setTimeout(() => process.exit(3), 2000);
+    else fork(import.meta.filename).on('exit', (code) => code === 3 || null.total);`);
+  const run = await observedRun(defineSystem({ nodes: { app }, duration: 20 * SECOND }), { faults: [] });
+  expect({ violation: run.violation, ends: run.programs?.[0]?.ends }).toEqual({ violation: null, ends: 1 });
+});
+
 const FULL_DISK = { kind: 'diskFull', node: 'app', for: 5 * SECOND } as const;
 const saving = (onError: string): string =>
   `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch (error) { ${onError}; process.exit(1); }`;

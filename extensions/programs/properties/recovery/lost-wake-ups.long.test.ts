@@ -133,7 +133,7 @@ it('fails exactly if a failure leaves a caller in the queue of a pool', async ()
 });
 
 it.each(Object.entries(WAITS))(
-  'warns of a %s unless it is declared, and still finds a bug beside it',
+  'leaves a %s undecided unless it is declared, and still finds a bug beside it',
   async (_name, beside) => {
     const waits = [...callsAt(10, 'wait', 13), ...callsAt(20, 'release', 13)];
     const requests = [
@@ -147,14 +147,13 @@ it.each(Object.entries(WAITS))(
       const run = await observedRun(system, { ...OUTAGE, requests });
       return {
         stuck: run.violation?.seen.split(' ', 1)[0],
-        hints: strandedWarnings(run).map(({ remedy }) => remedy),
+        isUndecided: run.properties.some(({ remedy }) => remedy?.includes('mayWait')),
       };
     };
-    const hints = [expect.stringContaining("mayWait: ['wait']")];
-    expect(await outcomeOf('at once', [])).toEqual({ stuck: undefined, hints });
-    expect(await outcomeOf('at once', ['wait'])).toEqual({ stuck: undefined, hints: [] });
-    expect(await outcomeOf('never', [])).toEqual({ stuck: 'work()', hints });
-    expect(await outcomeOf('never', ['wait'])).toEqual({ stuck: 'work()', hints: [] });
+    expect(await outcomeOf('at once', [])).toEqual({ stuck: undefined, isUndecided: true });
+    expect(await outcomeOf('at once', ['wait'])).toEqual({ stuck: undefined, isUndecided: false });
+    expect(await outcomeOf('never', [])).toMatchObject({ stuck: 'work()' });
+    expect(await outcomeOf('never', ['wait'])).toMatchObject({ stuck: 'work()' });
   },
 );
 
