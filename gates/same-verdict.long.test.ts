@@ -137,7 +137,10 @@ it('every command, gate and format gives a system the outcome of its mistakes, a
     const gates = await gateOutcomes(sandbox, drawn.seed, plan);
     const all = { ...outcomes, ...gates.outcomes };
 
-    expect(Object.entries(all).filter(([, outcome]) => outcome !== expected)).toEqual([]);
+    // One run that lacks a required situation is only incomplete.
+    const expectedOf = (name: string) =>
+      expected === 'vacuous' && /^(?:--seed|replay) /.test(name) ? 'incomplete' : expected;
+    expect(Object.entries(all).filter(([name, outcome]) => outcome !== expectedOf(name))).toEqual([]);
     expect(codes).toEqual([{ passed: 0, violated: 1 }[expected] ?? 4]);
     // The report of a violation has room only for that.
     if (expected === 'violated') return;
