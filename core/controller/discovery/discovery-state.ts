@@ -115,7 +115,8 @@ function insertNode(
 ): readonly DiscoveredNode[] {
   const others = known.filter(({ node }) => !context.settings.seeds.includes(node));
   let kept = known;
-  if (others.length >= limitOf('knownNodes', context)) {
+  // A bootstrap needs all its founders in the table at once.
+  if (others.length >= Math.max(limitOf('knownNodes', context), context.settings.bootstrapExpect - 1)) {
     const worst = leastResponsive(others);
     // A hinted node replaces neither a responding node nor one that was tried only once.
     if (worst === null || (entry.contact === null && worst.missed < 2)) return known;
