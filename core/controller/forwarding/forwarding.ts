@@ -390,42 +390,8 @@ export interface Requester {
   readonly forwardId: number;
 }
 
-/** A response that a leader has sent. */
-interface CachedResponse<Response> extends Requester {
-  readonly response: Response;
-}
-
-/**
- * A leader's cache of recent responses in its term, oldest first. A duplicate request gets the cached response and is
- * not run again, which might undo an operator's later change. Requests for an earlier term are not accepted at all:
- * each carries the term of the leader it was addressed to.
- */
-export interface ResponseCache<Response> {
-  readonly term: number;
-  readonly entries: readonly CachedResponse<Response>[];
-}
-
-/** The empty response cache. */
-export const EMPTY_RESPONSE_CACHE = { term: -1, entries: [] } as const;
-
-/** Adds a response of the current term to the cache. */
-export function withCachedResponse<Response>(
-  cache: ResponseCache<Response>,
-  context: ForwardingContext,
-  entry: CachedResponse<Response>,
-): ResponseCache<Response> {
-  const { term } = context;
-  const before = cache.term === term ? cache.entries : [];
-  return { term, entries: [...before, entry].slice(-limitOf('cachedResponses', context)) };
-}
-
-/** Returns the response that was cached for this request in `term`, if there is one. */
-export function cachedResponse<Response>(
-  cache: ResponseCache<Response>,
-  term: number,
-  from: NodeId,
-  forwardId: number,
-): Response | undefined {
-  if (cache.term !== term) return undefined;
-  return cache.entries.find((each) => each.from === from && each.forwardId === forwardId)?.response;
+/** Returns whether both ids are from one start of a node, and `id` is not later than `other`. */
+export function isAtOrBefore(id: number, other: number): boolean {
+  const distance = (other - id) / STRIDE;
+  return Number.isInteger(distance) && (distance + STRIDES) % STRIDES < STRIDES / 2;
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
-import { withCachedResponse } from '../forwarding/forwarding.ts';
+import { withCachedResponse } from '../forwarding/response-cache.ts';
 import type { Requester } from '../forwarding/forwarding.ts';
 import { KEEP_DATA } from '../data-advice.ts';
 import { includes, memberOf, refusal } from './join-context.ts';

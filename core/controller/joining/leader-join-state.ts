@@ -1,6 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { EMPTY_RESPONSE_CACHE } from '../forwarding/forwarding.ts';
-import type { ResponseCache, Requester } from '../forwarding/forwarding.ts';
+import { EMPTY_RESPONSE_CACHE } from '../forwarding/response-cache.ts';
+import type { Requester } from '../forwarding/forwarding.ts';
+import type { ResponseCache } from '../forwarding/response-cache.ts';
 import type { JoinOutcome, JoinParams, JoinStep, BindingRefusal } from './join-context.ts';
 
 /** The join in progress at a leader. */

@@ -1,4 +1,4 @@
-import { cachedResponse } from '../forwarding/forwarding.ts';
+import { cachedResponse, mayBeEvicted } from '../forwarding/response-cache.ts';
 import type { Requester } from '../forwarding/forwarding.ts';
 import { limitOf } from '../limits.ts';
 import { respondToRequesters, endJob, endNote, FIRST_STEP, onCheckResponse, runStep } from './join-steps.ts';
@@ -29,6 +29,7 @@ export function onJoinRequestAtLeader(
     sendOutcome(requester, cached);
     return leading;
   }
+  if (mayBeEvicted(leading.responses, context.term, requester)) return leading;
   const job = leading.job;
   if (job !== null && isSame(job.params, params)) {
     if (job.requesters.some((each) => each.from === requester.from && each.forwardId === requester.forwardId))

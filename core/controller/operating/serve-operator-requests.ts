@@ -1,7 +1,13 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, Refusal } from '../../raft/index.ts';
-import { cachedResponse, EMPTY_RESPONSE_CACHE, withCachedResponse } from '../forwarding/forwarding.ts';
-import type { ResponseCache, Requester } from '../forwarding/forwarding.ts';
+import {
+  cachedResponse,
+  EMPTY_RESPONSE_CACHE,
+  withCachedResponse,
+  mayBeEvicted,
+} from '../forwarding/response-cache.ts';
+import type { Requester } from '../forwarding/forwarding.ts';
+import type { ResponseCache } from '../forwarding/response-cache.ts';
 import { limitOf } from '../limits.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
@@ -73,6 +79,7 @@ export function onOperatorRequest(
     sendOutcome(requester, context.term, cached);
     return serving;
   }
+  if (mayBeEvicted(serving.responses, context.term, requester)) return serving;
   if (
     serving.operations.some(
       (active) =>
