@@ -159,6 +159,46 @@ testExcuse(SUSPENDED, {
   withBug: () => outcomeOf(stopsDuringSuspension(3 * SECOND)),
 });
 
+/** ctrl3 stops, and 2 s later the leader ctrl2 is suspended for 100 ms. */
+function stopsBeforeSuspension(listedAfter: number, isLeaderHeard: boolean) {
+  const fixture = listingControllers().makeLeader(1);
+  if (!isLeaderHeard) for (const node of [0, 2]) fixture.world.setLink(1, node, CUT);
+  fixture
+    .conditions()
+    .setOnline(0, 1, isLeaderHeard)
+    .setOnline(2, 1, isLeaderHeard)
+    .setOnline(1, 0, isLeaderHeard);
+  fixture
+    .setOnline(1, 2, isLeaderHeard)
+    .passAsLeader(1, 4 * SECOND)
+    .stop(2)
+    .setOnline(1, 2, false)
+    .passAsLeader(1, 2 * SECOND);
+  fixture.world.node(1).paused = true;
+  fixture.conditions().pass(100 * MS);
+  const localClock = fixture.world.localClock.bind(fixture.world);
+  fixture.world.localClock = (node) => localClock(node) - (node === 1 ? 100 * MS : 0);
+  fixture.world.node(1).paused = false;
+  return outcomeOf(
+    fixture
+      .conditions()
+      .pass(listedAfter - 2100 * MS)
+      .setOnline(0, 2, false)
+      .pass(MS),
+  );
+}
+
+it.each([
+  [3100 * MS - 1, true, null],
+  [3100 * MS, true, 'converges-in-3s'],
+  [3050 * MS, false, 'converges-in-3s'],
+])(
+  "a leader's brief suspension, with the list right after %i µs and the leader heard: %j",
+  (after, isHeard, violation) => {
+    expect(stopsBeforeSuspension(after, isHeard).violation).toBe(violation);
+  },
+);
+
 const samplesOf = (fixture: ControllerFixture, measure: string) =>
   (fixture.end().measured.get(measure) ?? []).filter((ms) => ms > 0);
 
@@ -219,6 +259,23 @@ describe('the time for which a list is stale', () => {
   it('of an exempt change is measured apart from the others', () => {
     expect(samplesOf(stopsBehindSlowLink(3_500 * MS), 'checkedConvergenceMs')).toEqual([]);
     expect(samplesOf(stopsBehindSlowLink(3_500 * MS), 'statusConvergenceMs')).toEqual([3500]);
+  });
+
+  it('leaves out the time for which the controller itself was down', () => {
+    const fixture = listingControllers()
+      .pass(4 * SECOND)
+      .stop(0)
+      .setOnline(1, 0, false)
+      .setOnline(2, 0, false);
+    fixture
+      .pass(SECOND)
+      .stop(2)
+      .setOnline(1, 2, false)
+      .pass(500 * MS)
+      .startController(0)
+      .setOnline(1, 0, true);
+    fixture.setOnline(0, 1, true).setOnline(0, 2, true).pass(SECOND).setOnline(0, 2, false).pass(MS);
+    expect(samplesOf(fixture, 'checkedConvergenceMs')).toEqual([1000]);
   });
 
   it('counts from the first of two cuts', () => {

@@ -24,7 +24,7 @@ export interface Postponement {
 /** No heartbeat of a leader counts for longer, unless a link stays slow. */
 const MAX_VIEW_AGE: Micros = 3_000_000;
 
-/** Finds exemptions a to d for a row. Only the links of the observer and of recent leaders can explain its status. */
+/** Finds exemptions a to d for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
 export class Postponements {
   private readonly world: Observation;
   private readonly rows: StatusRows;
@@ -34,8 +34,8 @@ export class Postponements {
   private readonly heldUntil: Micros[][];
   /** By node: the true and local times at which it last stopped running, until it runs again. */
   private readonly stalls = new Map<number, { readonly at: Micros; readonly clock: Micros }>();
-  /** By node: the true time at which it last woke up with a clock that had stood still. */
-  private readonly wokeAt: Micros[] = [];
+  /** Each time that a node has woken up with a clock that had stood still, and the time that the clock has lost. */
+  private readonly wakings: { readonly node: number; readonly at: Micros; readonly lost: Micros }[] = [];
 
   constructor(world: Observation, rows: StatusRows) {
     this.world = world;
@@ -58,10 +58,14 @@ export class Postponements {
     });
     const slowOf = (leader: number): Micros =>
       Math.max(world.extendedUntil(leader, subject), world.extendedUntil(observer, leader));
+    const wokeAt = this.wakings.findLast(({ node }) => node === observer)?.at ?? 0;
+    const heardUntil = (leader: number): Micros =>
+      Math.max(reachability.provableUntil(observer, leader), world.extendedUntil(observer, leader), wokeAt);
     const leaders = [...this.ledUntil]
-      .filter(
-        ([node, until]) => node !== observer && world.now <= Math.max(until, slowOf(node)) + MAX_VIEW_AGE,
-      )
+      .filter(([node, until]) => {
+        const countsUntil = Math.min(Math.max(until, slowOf(node)), heardUntil(node)) + MAX_VIEW_AGE;
+        return node !== observer && world.now <= countsUntil;
+      })
       .map(([node]) => node);
     const sources = [observer, ...leaders];
     // The observer's own slow link to a leader matters only if that leader's statuses last longer than usual.
@@ -76,12 +80,9 @@ export class Postponements {
       const relayed = leaders.map((node) =>
         Math.min(reachability.provableUntil(node, subject), reachability.provableUntil(observer, node)),
       );
-      const woken = sources.map((node) => this.wokeAt[node] ?? 0);
-      return [
-        latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]),
-        slow,
-        latest(SUSPENDED, woken),
-      ];
+      const cut = latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]);
+      const from = Math.max(expected.since, cut.until, slow.until);
+      return [cut, slow, { excuse: SUSPENDED, until: this.afterSuspensions(sources, from) }];
     }
     const ends = expected?.rule === 2 ? [subject] : [subject, observer];
     const held = latest(
@@ -89,6 +90,13 @@ export class Postponements {
       ends.flatMap((end) => sources.map((node) => this.heldUntil[end]?.[node] ?? 0)),
     );
     return expected?.rule === 2 ? [held] : [held, slow];
+  }
+
+  /** Returns a true time plus what the clocks of these nodes have lost since, but no later than their last waking. */
+  private afterSuspensions(nodes: readonly number[], from: Micros): Micros {
+    const wakings = this.wakings.filter(({ node, at }) => at > from && nodes.includes(node));
+    const lost = wakings.reduce((sum, waking) => sum + waking.lost, 0);
+    return Math.min(from + lost, wakings.at(-1)?.at ?? 0);
   }
 
   private readLease(node: number): void {
@@ -110,7 +118,8 @@ export class Postponements {
     } else if (stall !== undefined) {
       stalls.delete(node);
       // Drift loses far less than a quarter of the time.
-      if (world.clock(node) - stall.clock < 0.75 * (world.now - stall.at)) this.wokeAt[node] = world.now;
+      const lost = world.now - stall.at - (world.clock(node) - stall.clock);
+      if (lost > (world.now - stall.at) / 4) this.wakings.push({ node, at: world.now, lost });
     }
   }
 }

@@ -124,7 +124,8 @@ export function operatorReasons(
       return [
         [
           'a member that is catching up',
-          suffrage === 'staging' || (target !== null && record.wasStaging(target, from)),
+          suffrage === 'staging' ||
+            (request.verb === 'set-suffrage' && record.wasStaging(request.node, from)),
         ],
         [OCCUPIED, record.wasOccupied(leader, from)],
         [
