@@ -126,6 +126,13 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       const hasAdded = is.membership.gossip.entries.some(
         ({ update }) => entryIn(was, update.node) === undefined,
       );
+      const keepsDeadNode = (): boolean =>
+        is.membership.gossip.entries.some(
+          ({ update }) =>
+            update.standing === 'dead' &&
+            entryIn(was, update.node)?.update === update &&
+            !is.fixed.settings.discovery.seeds.includes(update.node),
+        );
       for (const update of message.rumours) {
         if (update.node === node) {
           if (own.standing !== 'alive' || isNewer(update, own))
@@ -134,7 +141,8 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
         }
         const held = entryIn(was, update.node)?.update;
         // A full table takes a new node only in place of a dead one, which it then forgets.
-        const mayBeMissing = held === undefined || held.standing === 'dead' || update.standing === 'dead';
+        const mayBeMissing =
+          (held === undefined ? !keepsDeadNode() : held.standing === 'dead') || update.standing === 'dead';
         if (isFull && mayBeMissing && entryIn(is, update.node) === undefined) continue;
         // A node that has had to make room is new again, so even an older update about it counts.
         if (isFull && held?.standing === 'dead' && hasAdded && entryIn(is, update.node)?.update === update)
