@@ -159,6 +159,31 @@ testExcuse(SUSPENDED, {
   withBug: () => outcomeOf(stopsDuringSuspension(3 * SECOND)),
 });
 
+it.each([
+  [3 * SECOND - 1, null],
+  [3 * SECOND, 'converges-in-3s'],
+])(
+  'an echo that waits for a paused controller counts from that pause, with the list right after %i µs',
+  (after, violation) => {
+    const fixture = listingControllers().pass(4 * SECOND);
+    const pause = (node: number, paused: boolean) => {
+      fixture.world.node(node).paused = paused;
+      return fixture.conditions();
+    };
+    pause(2, true).pass(SECOND);
+    pause(0, true).pass(100 * MS);
+    pause(2, false)
+      .pass(100 * MS)
+      .stop(2)
+      .setOnline(1, 2, false);
+    pause(0, false)
+      .pass(after - 200 * MS)
+      .setOnline(0, 2, false)
+      .pass(SECOND);
+    expect(outcomeOf(fixture).violation).toBe(violation);
+  },
+);
+
 /** ctrl3 stops, and 2 s later the leader ctrl2 is suspended for 100 ms. */
 function stopsBeforeSuspension(listedAfter: number, isLeaderHeard: boolean) {
   const fixture = listingControllers().makeLeader(1);
