@@ -182,6 +182,10 @@ async function runAlone(
   const missing = describeMissing(passes.heldEffects);
   if (isStopped()) return;
   if (missing !== undefined) passes.notes.add(`what the tests may have left out, because ${missing}`);
+  if (passes.hasMisplacedFiles) {
+    passes.omitRunAlone('another run could overwrite a file that has been set aside');
+    return;
+  }
   if (isSinglePass || passes.hasChangedOriginal) {
     passes.omitRunAlone(
       isSinglePass ? '--single-pass allows no run without experiments' : 'an original has changed',

@@ -245,6 +245,46 @@ it('keeps a file that the set-up moves aside, and the tear-down puts back', asyn
   expect(readFileSync(join(directory, 'settings'), 'utf8')).toBe('own');
 });
 
+const SWAP = 'mv settings saved && cp for-tests settings';
+const RESTORE = "fs.renameSync('saved', 'settings')";
+
+/** Checks tests between a step of the shell and a script in Node. Returns the report, and the files that may hold the settings. */
+async function checkSwapping(line: string, { script = '', tearDown = '', options = [] as string[] }) {
+  const directory = shopProject(
+    `const fs = require('node:fs'); await withShop((post) => post('/visits')); ${tearDown}`,
+    { settings: 'own', 'for-tests': 'test', 'script.cjs': `const fs = require('node:fs'); ${script}` },
+  );
+  const result = await servers.check(directory, line, ...options);
+  const names = readdirSync(directory).filter((name) => /^(?:settings|saved)/.test(name));
+  const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
+  return { result, files };
+}
+
+it.each([
+  ['a script', `${SWAP} && node test.cjs; node script.cjs`, { script: RESTORE }],
+  ['the only pass', `${SWAP} && node test.cjs`, { tearDown: RESTORE, options: ['--single-pass'] }],
+])('puts back a swapped file that the shell sets aside, and %s restores', async (_name, line, parts) => {
+  const { result, files } = await checkSwapping(line, parts);
+  expect(files).toEqual({ settings: 'own' });
+  expect(result).toMatchObject({ checkedRoutes: ['POST /visits'], warnings: [] });
+});
+
+it('stops, and names a swapped file, if the tear-down writes what no real file holds', async () => {
+  const tearDown = `${RESTORE}; fs.appendFileSync('settings', '!')`;
+  const { result, files } = await checkSwapping(`${SWAP} && node test.cjs`, { tearDown });
+  expect(files).toEqual({ settings: 'test', saved: 'own' });
+  expect(result).toMatchObject({ warnings: [expect.stringMatching(/^Put .*saved back as .*settings:/)] });
+  expect(result).toMatchObject({ cutShort: expect.stringContaining('cannot run again') as unknown });
+});
+
+it('saves a swapped file that the shell overwrites after a backup in Node', async () => {
+  const script = "fs.writeFileSync('saved', fs.readFileSync('settings'))";
+  const line = 'node script.cjs && cp for-tests settings && node test.cjs; mv saved settings';
+  const { result, files } = await checkSwapping(line, { script });
+  expect(files).toEqual({ settings: 'test', 'settings.before-lockstep': 'own' });
+  expect(result).toMatchObject({ warnings: [expect.stringContaining('settings.before-lockstep back as')] });
+});
+
 it('names a route that the tests reach only with another server, and checks it if that is allowed', async () => {
   const login = await recordingServer((socket) =>
     socket.on('data', () => socket.end('HTTP/1.1 204 OK\r\n\r\n')),

@@ -8,6 +8,7 @@ import { layerFolderIn, writeAgentFiles } from './command/agent-files.ts';
 import { DamagedProcesses } from './command/damaged-processes.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
+import { SwappedFiles } from './command/swapped-files.ts';
 import { TestCommand } from './command/test-command.ts';
 import { Refusal } from './databases/database-server.ts';
 import { DatabaseServers } from './databases/database-servers.ts';
@@ -50,6 +51,8 @@ export interface RunEnd {
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
   readonly heldEffects: readonly HeldEffect[];
+  /** One sentence for each file that the user has to put back before the command may run again. */
+  readonly misplacedFiles?: readonly string[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
@@ -141,6 +144,7 @@ export class InPlaceRun implements HubOwner {
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
         heldEffects: [...readHeldEffects(settings), ...(hub.hasHeldBackMessage ? [PUBLISHED] : [])],
+        misplacedFiles: new SwappedFiles(settings).finish(),
         notes: [...this.notes],
         failure: this.failure,
       };

@@ -73,6 +73,8 @@ export class TestPasses {
   mayHaveChangedOriginal = false;
   /** Whether an original database is known to have changed. No further pass then runs. */
   hasChangedOriginal = false;
+  /** Whether a pass has left one of the user's files set aside. Another run could overwrite it, so none follows. */
+  hasMisplacedFiles = false;
   /** It is false once a pass has timed out, been refused, changed an original, or failed much earlier than the first. */
   isRepeatable = true;
   private readonly options: PassOptions;
@@ -126,9 +128,11 @@ export class TestPasses {
     return Array.from(files, (file) => this.nameOf(file)).sort();
   }
 
-  /** Says why no pass has reached the end of the tests, if none has. */
+  /** Says why the passes have ended early, or why none has reached the end of the tests. */
   get whyCutShort(): string | undefined {
     const { passes, maxRequests, options } = this;
+    if (this.hasMisplacedFiles)
+      return 'the tests cannot run again until you have put back the files in the warning: set them aside and restore them in the shell, or both in Node';
     if (passes.some((pass) => hasSucceeded(pass) && pass.requests > 0)) return undefined;
     const furthest = passes.filter(({ requests, hasStalled }) => requests === maxRequests && !hasStalled);
     if (furthest.length === 0)
@@ -233,8 +237,10 @@ export class TestPasses {
     });
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
-    if (this.hasChangedOriginal) this.isRepeatable = false;
-    for (const warning of run.warnings) this.warnings.add(warning);
+    const { misplacedFiles = [] } = end;
+    this.hasMisplacedFiles ||= misplacedFiles.length > 0;
+    if (this.hasChangedOriginal || this.hasMisplacedFiles) this.isRepeatable = false;
+    for (const warning of [...run.warnings, ...misplacedFiles]) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
     return end;
   }

@@ -17,7 +17,8 @@ const MAX_APPENDED_BYTES = 2 ** 20;
 /** What an operation needs of a file's content. */
 export type Content = 'kept' | 'replaced' | 'appended';
 
-function entryAt(path: string): Stats | undefined {
+/** Returns what is at a path, without following a link. */
+export function entryAt(path: string): Stats | undefined {
   try {
     return lstatSync(path, { throwIfNoEntry: false });
   } catch {
@@ -63,11 +64,21 @@ export class FileLayer {
 
   /** Whether the layer has anything to show for its changes. A file that has been created and removed does not count. */
   get hasChanges(): boolean {
-    const hasChange = (path: string): boolean =>
+    return this.ownedPaths.some((path) => (this.entry(path) ?? entryAt(this.below(path))) !== undefined);
+  }
+
+  /** The topmost paths that the layer owns. */
+  get ownedPaths(): readonly string[] {
+    const ownedIn = (path: string): readonly string[] =>
       entryAt(this.marks + path)?.isDirectory() === true
-        ? readdirSync(this.marks + path).some((name) => hasChange(join(path, name)))
-        : (this.entry(path) ?? entryAt(this.below(path))) !== undefined;
-    return existsSync(this.marks) && hasChange('/');
+        ? readdirSync(this.marks + path).flatMap((name) => ownedIn(join(path, name)))
+        : [path];
+    return existsSync(this.marks) ? ownedIn('/') : [];
+  }
+
+  /** Returns when the layer took one of its `ownedPaths`, by the clock of the file system. */
+  ownedSince(path: string): number {
+    return lstatSync(this.marks + path).mtimeMs;
   }
 
   /** Whether a location is in this layer itself. */

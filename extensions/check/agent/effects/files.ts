@@ -120,6 +120,7 @@ export class Files {
     for (const [name, flag] of Object.entries({ readFile: 'r', writeFile: 'w' }))
       patch(fs, name, (_self, args, call) => {
         if (!this.isDiverting) return call(...args);
+        if (flag === 'r') this.keepOriginal(pathOf(args[0]), 'read');
         const location = this.divert(this.layer, pathOf(args[0]), openWithOptions(flag), args);
         this.hasDivertedPath = true;
         try {
@@ -144,6 +145,7 @@ export class Files {
     }
     if (operation === undefined) throw block(this.agent, `the file operation ${name}`);
     const { layer } = this;
+    this.keepOriginal(args[0], operation.source);
     const diverted = args.map((arg, at) =>
       at === 0 && typeof arg === 'number'
         ? this.descriptorFor(layer, arg, operation)
@@ -171,6 +173,12 @@ export class Files {
           return [this.pathFor(layer, (file as unknown[])[0], operation), descriptorOf(file)];
         });
     }
+  }
+
+  private keepOriginal(path: unknown, use: FileOperation['source']): void {
+    if (use === undefined || this.agent.isolation.divertsEffects) return;
+    if ((typeof path === 'string' || Buffer.isBuffer(path)) && !this.isExempt(String(path)))
+      this.inside(() => this.testsLayer.keepOriginal(String(path), use));
   }
 
   /** Whether a path is no file, or one through which the agent reports. */
