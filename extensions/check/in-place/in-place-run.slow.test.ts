@@ -31,6 +31,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     hasSeenDatabase: false,
     connectionErrors: [],
     heldEffects: [],
+    misplacedFiles: [],
     notes: [],
     testFiles: [],
     failure: null,
