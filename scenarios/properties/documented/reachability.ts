@@ -13,12 +13,15 @@ export class Reachability {
   private readonly echoedUntil: Micros[][];
   /** The same for an echo that the opposite link holds back, while it is clogged. */
   private readonly heldUntil: Micros[][];
+  /** The same for a message that waits for its receiver, while that is paused. */
+  private readonly queuedUntil: Micros[][];
 
   constructor(world: Observation) {
     this.world = world;
     this.openUntil = world.controllers.map(() => world.controllers.map(() => -Infinity));
     this.echoedUntil = this.openUntil.map((links) => [...links]);
     this.heldUntil = this.openUntil.map((links) => [...links]);
+    this.queuedUntil = this.openUntil.map((links) => [...links]);
   }
 
   /** Reads all links. */
@@ -30,7 +33,11 @@ export class Reachability {
     for (const [from, links] of this.echoedUntil.entries())
       for (const [to, until] of links.entries())
         links[to] = this.isOpenNow(to, from) ? (openUntil[from]?.[to] ?? until) : Math.min(until, world.now);
-    for (const from of world.controllers) for (const to of world.controllers) this.readClog(from, to);
+    for (const from of world.controllers)
+      for (const to of world.controllers) {
+        this.readClog(from, to);
+        this.readQueue(from, to);
+      }
   }
 
   /** Returns the nodes that are reachable from a node, itself included. */
@@ -54,6 +61,25 @@ export class Reachability {
       if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
       held[to] = -Infinity;
     }
+  }
+
+  /** A message that has waited for a paused node arrives when that resumes, even if its link has failed meanwhile. */
+  private readQueue(from: number, to: number): void {
+    const { world } = this;
+    const [queued = [], open = [], echoed = []] = [
+      this.queuedUntil[from],
+      this.openUntil[from],
+      this.echoedUntil[from],
+    ];
+    const until = Math.min(queued[to] ?? -Infinity, world.now);
+    if (!runs(world, to) && world.responses(to) !== undefined) {
+      queued[to] = runs(world, from) && world.link(from, to) !== 'broken' ? Infinity : until;
+      return;
+    }
+    queued[to] = -Infinity;
+    if (until === -Infinity || !runs(world, to)) return;
+    open[to] = Math.max(open[to] ?? until, until);
+    if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
   }
 
   private isOpenNow(from: number, to: number): boolean {

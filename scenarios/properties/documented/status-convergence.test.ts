@@ -184,6 +184,27 @@ it.each([
   },
 );
 
+it.each([
+  [3 * SECOND - 1, null],
+  [3 * SECOND, 'converges-in-3s'],
+])(
+  'a cut that replaces a pause counts from that cut, with the list right after %i µs',
+  (after, violation) => {
+    const fixture = listingControllers().pass(4 * SECOND);
+    fixture.world.node(2).paused = true;
+    fixture.conditions().setOnline(1, 2, false).pass(SECOND);
+    for (const node of [0, 1])
+      fixture.world.setOneWay(node, 2, { ...fixture.world.link(node, 2), cut: true });
+    fixture.conditions().pass(SECOND).world.node(2).paused = false;
+    fixture.conditions().setOnline(2, 0, false).setOnline(2, 1, false);
+    fixture
+      .pass(after - SECOND)
+      .setOnline(0, 2, false)
+      .pass(SECOND);
+    expect(outcomeOf(fixture).violation).toBe(violation);
+  },
+);
+
 /** ctrl3 stops, and 2 s later the leader ctrl2 is suspended for 100 ms. */
 function stopsBeforeSuspension(listedAfter: number, isLeaderHeard: boolean) {
   const fixture = listingControllers().makeLeader(1);

@@ -21,15 +21,6 @@ export interface Postponement {
   readonly until: Micros;
 }
 
-/** A period in which a node does not run. */
-interface Stall {
-  /** The true and local times at which it began. */
-  readonly at: Micros;
-  readonly clock: Micros;
-  /** The peers that were paused then, and so have kept the node's last heartbeats. */
-  readonly paused: readonly number[];
-}
-
 /** No heartbeat of a leader counts for longer, unless a link stays slow. */
 const MAX_VIEW_AGE: Micros = 3_000_000;
 
@@ -41,9 +32,8 @@ export class Postponements {
   private readonly ledUntil = new Map<number, Micros>();
   /** By both nodes: the true time until which their links were last held up. */
   private readonly heldUntil: Micros[][];
-  private readonly stalls = new Map<number, Stall>();
-  /** By node and peer: the start of the node's last stall during which that peer has woken up, and could echo it. */
-  private readonly queuedAt: Micros[][];
+  /** By node: the true and local times at which it last stopped running, until it runs again. */
+  private readonly stalls = new Map<number, { readonly at: Micros; readonly clock: Micros }>();
   /** Each time that a node has woken up with a clock that had stood still, and the time that the clock has lost. */
   private readonly wakings: { readonly node: number; readonly at: Micros; readonly lost: Micros }[] = [];
 
@@ -51,7 +41,6 @@ export class Postponements {
     this.world = world;
     this.rows = rows;
     this.heldUntil = world.controllers.map(() => world.controllers.map(() => 0));
-    this.queuedAt = world.controllers.map(() => []);
     world.listen({
       onResponses: (node) => this.readLease(node),
       onStop: (node) => this.readLease(node),
@@ -91,8 +80,7 @@ export class Postponements {
       const relayed = leaders.map((node) =>
         Math.min(reachability.provableUntil(node, subject), reachability.provableUntil(observer, node)),
       );
-      const queued = sources.map((node) => this.queuedAt[node]?.[subject] ?? 0);
-      const cut = latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed, ...queued]);
+      const cut = latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]);
       const from = Math.max(expected.since, cut.until, slow.until);
       return [cut, slow, { excuse: SUSPENDED, until: this.afterSuspensions(sources, from) }];
     }
@@ -111,13 +99,6 @@ export class Postponements {
     return Math.min(from + lost, wakings.at(-1)?.at ?? 0);
   }
 
-  private readQueuedEchoes(node: number, { at, paused }: Stall): void {
-    const { world } = this;
-    const queued = this.queuedAt[node] ?? [];
-    for (const peer of paused)
-      if (runs(world, peer) && world.link(peer, node) !== 'broken') queued[peer] = at;
-  }
-
   private readLease(node: number): void {
     const { world, ledUntil } = this;
     if (world.responses(node)?.holdsLease === true) ledUntil.set(node, Infinity);
@@ -133,14 +114,7 @@ export class Postponements {
     }
     const stall = stalls.get(node);
     if (!runs(world, node)) {
-      const isPaused = (each: number): boolean => !runs(world, each) && world.responses(each) !== undefined;
-      if (stall === undefined)
-        stalls.set(node, {
-          at: world.now,
-          clock: world.clock(node),
-          paused: world.controllers.filter(isPaused),
-        });
-      else if (isPaused(node)) this.readQueuedEchoes(node, stall);
+      if (stall === undefined) stalls.set(node, { at: world.now, clock: world.clock(node) });
     } else if (stall !== undefined) {
       stalls.delete(node);
       // Drift loses far less than a quarter of the time.
