@@ -35,6 +35,7 @@ const SAME_AS_NODE = 'extensions/programs/node/ extensions/programs/runtime/';
 /** The scenarios that get more seeds than the others: they vary most, or need them to exercise their properties. */
 const MIN_SEEDS = new Map([
   ['join-validation', 8],
+  ['leaderless-warning', 8],
   ['changes-at-elections', 15],
   ['chaos', 8],
   ['contested-logs', 24],
