@@ -94,7 +94,7 @@ async function onlyVoter(change: (content: Buffer) => Buffer) {
 }
 
 it('an only voter logs a torn record, and serves again by itself', async () => {
-  const local = await onlyVoter((content) => content.subarray(0, -5));
+  const local = await onlyVoter((content) => content.subarray(0, content.lastIndexOf('last')));
   expect(await (await local.start('a')).read('all')).toEqual(['first']);
   await eventually(() => {
     expect(local.lines).toContainEqual(
