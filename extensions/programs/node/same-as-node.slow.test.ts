@@ -33,7 +33,9 @@ function onRealMachine(file: string): Outcome {
 async function runSimulated(file: string): Promise<Outcome> {
   let outcome: Outcome = { text: '', exitCode: null };
   await simulate(1, async (world) => {
-    await Promise.race([world.start('machine', program(file, { env, restart: false })), world.sleep('1s')]);
+    // One program logs this as it exits after an uncaught error.
+    const machine = program(file, { env, restart: false, tolerate: ['exit 4'] });
+    await Promise.race([world.start('machine', machine), world.sleep('1s')]);
     await world.sleep('20s');
     const { exitCode } = world.state('machine') as { exitCode: number };
     outcome = { text: world.logs('machine').join('\n'), exitCode };

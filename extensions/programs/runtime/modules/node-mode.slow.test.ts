@@ -130,7 +130,8 @@ it.each(
   ]),
 )('simulates node %s', async (args) => {
   const cwd = temporaryProject({ 'package.json': {}, 'app.js': REJECTS });
-  const logs = await logsOf(`node ${args}`, { cwd });
+  // In one mode, the rejection makes the program exit with the code 1, which it logs.
+  const logs = await logsOf(`node ${args}`, { cwd, tolerate: [/^1$/] });
   expect(logs.filter((line) => !line.includes('Warning'))).toEqual(realLines(cwd, args));
 });
 
