@@ -50,7 +50,8 @@ export const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>
         if (held) throw new Error('locked');
         held = true;
         await new Promise((resolve) => setTimeout(resolve, Math.random() * 50));
-        if (await fs.stat(file).catch(() => null)) { held = false; throw new Error('locked'); }
+        const lock = await fs.stat(file).catch(() => null);
+        if (lock && Date.now() - lock.mtimeMs < 10000) { held = false; throw new Error('locked'); }
         await fs.writeFile(file, '');
         return async () => { await fs.rm(file, { force: true }); held = false; };
       };`,
