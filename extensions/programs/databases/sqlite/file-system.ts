@@ -300,7 +300,7 @@ export class FileSystem {
 
   /**
    * Waits between two attempts to get a lock. No other program can run during a synchronous call, so the wait is only
-   * simulated if it is in vain anyway, because the program itself holds the lock.
+   * simulated if it cannot succeed, because the program itself holds the lock.
    */
   private sleep(micros: number): number {
     const own = program();
