@@ -92,7 +92,11 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     await powerLoss(cluster)();
     for (const name of ['b', 'c']) rmSync(cluster.local.path(`${name}/failed-commands`), { force: true });
     await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await Promise.any(['b', 'c'].map(cluster.suspensionOf));
+    await eventually(() =>
+      expect(['b', 'c'].map((name) => cluster.members[name].metrics().suspension).join()).toContain(
+        'unknown new',
+      ),
+    );
     await cluster.run('c', 2);
     expect(await cluster.members.b.read('all')).toEqual(['new']);
   });
