@@ -14,8 +14,8 @@ const BOUNDED_TIMEOUT = 2_600 * MS;
 class Receiver {
   private readonly raft = follower();
   private readonly out = recordingOutbox().out;
-  private status = startStatus(at(0, this.raft), this.out);
   private now = 60 * SECOND;
+  private status = startStatus(at(this.now, this.raft), this.out);
 
   /** The timeout for the peer 1. */
   get timeout(): number {

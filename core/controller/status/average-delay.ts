@@ -27,9 +27,6 @@ const STAYS_SLOW: Micros = 13_000_000;
 /** The same for a controller that has had no prompt link since its start, so that the network itself seems slow. */
 const STAYS_SLOW_FROM_START: Micros = 1_200_000;
 
-/** A longer gap between two heartbeats is an outage, after which a link may deliver all that it has held back. */
-const MAX_GAP: Micros = 2_000_000;
-
 /** What a controller remembers of a link, to tell late heartbeats from a link that stays slow. */
 export interface LinkHistory {
   /**
@@ -41,21 +38,18 @@ export interface LinkHistory {
   readonly countedAt: Micros;
   /** Whether `slowFor` has ever fallen to its minimum. */
   readonly wasPrompt: boolean;
-  /** The local time at which the last outage ended, or -1. */
-  readonly resumedAt: Micros;
 }
 
 /** Returns the history of a link without samples. */
 export function emptyHistory(now: Micros): LinkHistory {
-  return { slowFor: 0, countedAt: now, wasPrompt: false, resumedAt: -1 };
+  return { slowFor: 0, countedAt: now, wasPrompt: false };
 }
 
-/** Returns a link's history after a sample of its delay, which has arrived `gap` after the previous heartbeat. */
+/** Returns a link's history after a sample of its delay. */
 export function updateHistory(
   history: LinkHistory,
   observed: Micros,
   isNewProof: boolean,
-  gap: Micros,
   now: Micros,
 ): LinkHistory {
   // On a link that has never been prompt, an overtaken heartbeat is a sign of jitter, and not of a fault that has ended.
@@ -67,7 +61,6 @@ export function updateHistory(
     slowFor,
     countedAt: counts ? now : history.countedAt,
     wasPrompt: history.wasPrompt || slowFor === MIN_SLOW_FOR,
-    resumedAt: gap > MAX_GAP ? now : history.resumedAt,
   };
 }
 

@@ -88,8 +88,8 @@ describe('reconciliation of the local and the replicated status', () => {
     const alive = onHeartbeat(
       seen,
       2,
-      heartbeat(2, { sentAt: 9, echo: 2300 * MS }),
-      at(2390 * MS, raft),
+      heartbeat(2, { sentAt: 9, echo: 2200 * MS }),
+      at(2290 * MS, raft),
       out,
     );
     effects.sent.length = 0;

@@ -31,6 +31,27 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect(status.peers[1]?.provenAt).toBe(100 * MS);
   });
 
+  it.each([
+    { silence: 2 * SECOND, echoed: -1, online: true },
+    { silence: 2 * SECOND + 1, echoed: -1, online: false },
+    { silence: 2 * SECOND + 1, echoed: 0, online: true },
+  ])(
+    'after an outage, accepts only the echo of a heartbeat sent since its end: %j',
+    ({ silence, echoed, online }) => {
+      const { out } = recordingOutbox();
+      const resumed = onHeartbeat(
+        startStatus(at(0, follower()), out),
+        1,
+        heartbeat(1),
+        at(silence, follower()),
+        out,
+      );
+      const message = heartbeat(1, { sentAt: 1, echo: silence + echoed });
+      const status = onHeartbeat(resumed, 1, message, at(silence + 100 * MS, follower()), out);
+      expect(isOnlineLocally(status, 0, 1)).toBe(online);
+    },
+  );
+
   it('marks a peer offline when its last proof of liveness is older than the base timeout plus twice the average delay, and not before (S1.3)', () => {
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const peer = status.peers[1] ?? expect.unreachable();
@@ -110,13 +131,13 @@ describe('the timeout after which a peer counts as offline (S1.3)', () => {
   it('is not raised by a heartbeat that was queued while the receiver was paused, which still proves liveness', () => {
     const { out } = recordingOutbox();
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
-    const resumed = at(9 * SECOND, follower());
+    const resumed = at(2 * SECOND, follower());
     const message = heartbeat(1, { sentAt: 2, echo: 200 * MS });
     const before = onHeartbeat(status, 1, message, resumed, out);
     expect(before.peers[1]).toMatchObject({ provenAt: 200 * MS, delay: status.peers[1]?.delay, lastAt: -1 });
     const after = onHeartbeat(onBeat(status, resumed, out), 1, message, resumed, out);
     expect(after.peers[1]).toMatchObject({ provenAt: 200 * MS, delay: status.peers[1]?.delay, lastAt: -1 });
-    const punctual = onBeat(after, at(9 * SECOND + settings.heartbeat.interval, follower()), out);
+    const punctual = onBeat(after, at(2 * SECOND + settings.heartbeat.interval, follower()), out);
     expect(punctual.pace.catchingUp).toBe(false);
   });
 

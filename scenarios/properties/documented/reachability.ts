@@ -1,6 +1,9 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Observation } from './observation.ts';
 
+/** The base timeout, with a margin for drift. After a longer silence, a controller must not trust what was held back. */
+const MAX_SILENCE: Micros = 2_100_000;
+
 /**
  * Which controllers can reach each other, from the simulator's record. Two are reachable if a chain of open links leads
  * from each to the other. A link is open if it delivers messages between two running controllers of one cluster.
@@ -58,7 +61,8 @@ export class Reachability {
     const until = Math.min(held[to] ?? -Infinity, world.now);
     if (world.isClogged(to, from)) held[to] = this.isOpenNow(from, to) ? Infinity : until;
     else if (until > -Infinity) {
-      if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
+      if (world.link(to, from) !== 'broken' && this.awaits(from, to))
+        echoed[to] = Math.max(echoed[to] ?? until, until);
       held[to] = -Infinity;
     }
   }
@@ -77,9 +81,17 @@ export class Reachability {
       return;
     }
     queued[to] = -Infinity;
-    if (until === -Infinity || !runs(world, to)) return;
+    if (until === -Infinity || !runs(world, to) || !this.awaits(from, to)) return;
     open[to] = Math.max(open[to] ?? until, until);
     if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
+  }
+
+  /** Returns whether a peer's silence may be too short for a node to know of an outage. */
+  private awaits(node: number, peer: number): boolean {
+    const { world } = this;
+    if (!runs(world, node)) return true;
+    const since = Math.max(world.heartbeatAt(node, peer), world.connection(node, node).since);
+    return world.now - since <= MAX_SILENCE;
   }
 
   private isOpenNow(from: number, to: number): boolean {

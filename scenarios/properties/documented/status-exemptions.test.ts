@@ -60,9 +60,12 @@ testExcuse(NEWER_CUT, {
   withBug: () => outcomeOf(oneCutReplacesAnother(3 * SECOND)),
 });
 
+/** Returns controllers that have run for 4 s, of which ctrl1 has just had a heartbeat from ctrl3. */
+const afterHeartbeat = () => deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], 1);
+
 /** The links from ctrl3 fail. It stops after 2 s, and they work again after `failFor`. */
 function stopsBehind(fault: 'clogged' | 'cut', failFor: number, listedAfter: number) {
-  const fixture = listingControllers().pass(4 * SECOND);
+  const fixture = afterHeartbeat();
   const setLinks = (isBroken: boolean) => {
     for (const node of [0, 1])
       fixture.world.setOneWay(2, node, { ...fixture.world.link(2, node), [fault]: isBroken });
@@ -82,16 +85,16 @@ function stopsBehind(fault: 'clogged' | 'cut', failFor: number, listedAfter: num
 
 describe('an echo that a clog releases after its sender has stopped', () => {
   it('counts as a proof of life for 3 s from the stop', () => {
-    expect(stopsBehind('clogged', 2500 * MS, 5 * SECOND - 1)).toEqual({
+    expect(stopsBehind('clogged', 2100 * MS, 5 * SECOND - 1)).toEqual({
       causes: [NEWER_CUT.cause],
       violation: null,
     });
   });
 
   it.each([
-    ['after those 3 s', 'clogged', 2500 * MS, 5 * SECOND],
-    ['while the clog lasts', 'clogged', 3500 * MS, 4 * SECOND],
-    ['if the link was cut instead', 'cut', 2500 * MS, 4 * SECOND],
+    ['after those 3 s', 'clogged', 2100 * MS, 5 * SECOND],
+    ['if the clog has outlasted the base timeout', 'clogged', 2101 * MS, 4 * SECOND],
+    ['if the link was cut instead', 'cut', 2100 * MS, 4 * SECOND],
   ] as const)('exempts nothing %s', (_, fault, failFor, listedAfter) => {
     expect(stopsBehind(fault, failFor, listedAfter).violation).toBe('converges-in-3s');
   });
@@ -181,20 +184,24 @@ it.each([
 );
 
 it.each([
-  [3 * SECOND - 1, null],
-  [3 * SECOND, 'converges-in-3s'],
+  [2100, 3 * SECOND - 1, null],
+  [2100, 3 * SECOND, 'converges-in-3s'],
+  [2101, 2 * SECOND, 'converges-in-3s'],
 ])(
-  'a cut that replaces a pause counts from that cut, with the list right after %i µs',
-  (after, violation) => {
-    const fixture = listingControllers().pass(4 * SECOND);
+  'a cut that replaces a pause of %i ms, with the list right %i µs after the cut, violates %s',
+  (pausedMs, after, violation) => {
+    const fixture = afterHeartbeat();
     fixture.world.node(2).paused = true;
     fixture.conditions().setOnline(1, 2, false).pass(SECOND);
     for (const node of [0, 1])
       fixture.world.setOneWay(node, 2, { ...fixture.world.link(node, 2), cut: true });
-    fixture.conditions().pass(SECOND).world.node(2).paused = false;
+    fixture
+      .conditions()
+      .pass(pausedMs * MS - SECOND)
+      .world.node(2).paused = false;
     fixture.conditions().setOnline(2, 0, false).setOnline(2, 1, false);
     fixture
-      .pass(after - SECOND)
+      .pass(after + SECOND - pausedMs * MS)
       .setOnline(0, 2, false)
       .pass(SECOND);
     expect(outcomeOf(fixture).violation).toBe(violation);

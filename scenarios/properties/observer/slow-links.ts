@@ -29,6 +29,7 @@ interface SlowLink {
   fromStart: { readonly roundTrip: Micros; heartbeatsLeft: number } | null;
   /** The number of heartbeats that were sent and have arrived while it worked, since it was last slow. */
   heartbeats: number;
+  heartbeatAt: Micros;
   /** The true time one round trip after it last broke while it stayed slow, or 0. */
   extendedUntil: Micros;
 }
@@ -61,6 +62,11 @@ export class SlowLinks {
     return this.links[node]?.[peer]?.extendedUntil ?? 0;
   }
 
+  /** Returns the true time at which a node has last received a peer's heartbeat, or 0. */
+  heartbeatAt(node: number, peer: number): Micros {
+    return this.links[node]?.[peer]?.heartbeatAt ?? 0;
+  }
+
   onStart(node: number): void {
     this.links[node] = this.nodes.map(() => {
       return {
@@ -71,6 +77,7 @@ export class SlowLinks {
         roundTrip: 0,
         fromStart: null,
         heartbeats: 0,
+        heartbeatAt: 0,
         extendedUntil: 0,
       };
     });
@@ -79,7 +86,9 @@ export class SlowLinks {
 
   onHeartbeat(from: number, to: number, sentAt: Micros): void {
     const link = this.links[to]?.[from];
-    if (link === undefined || link.heartbeats === HEARTBEATS_TO_RECOVER) return;
+    if (link === undefined) return;
+    link.heartbeatAt = this.view.now;
+    if (link.heartbeats === HEARTBEATS_TO_RECOVER) return;
     link.isUsed = true;
     const { condition, since } = this.connections.between(from, to);
     // One that was sent before the link worked again is still a sample of its slowness.

@@ -34,7 +34,7 @@ testRule(
   { ...PEERS, message: { incarnation: 2, to: 1, echo: 4, sentAt: 4 }, 'is.status.peers.1.online': true },
   [
     [SKIPPED, { from: 2 }],
-    [HOLDS, { 'is.status.peers': [] }],
+    [HOLDS, { 'is.status.peers': [] }, { 'message.echo': 6, 'is.status.peers.1.resumedAt': 7 }],
     ['another incarnation', { 'message.incarnation': 9 }, { 'message.to': 9 }],
     ['newest times', { 'message.echo': 6 }, { 'message.sentAt': 6 }],
   ],

@@ -67,7 +67,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     id: 'echoes-prove-life',
     subject: 'status-convergence',
     sentence:
-      "A peer's proof of life is the newest time that it has echoed, in whatever order heartbeats arrive; a heartbeat from or for another incarnation changes nothing about that peer.",
+      "A peer's proof of life is the newest time that it has echoed, in whatever order heartbeats arrive, unless that time precedes the end of an outage; a heartbeat from or for another incarnation changes nothing about that peer.",
     requirements: ['S1.3'],
     on: ['heartbeat'],
     when: ({ from, was }) => was.status.peers[from] !== undefined,
@@ -78,7 +78,8 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       if (known?.incarnation !== message.incarnation || message.to !== before.durable.incarnation)
         return peer === known ? null : 'acts on a heartbeat that concerns another incarnation';
       if (peer === undefined) return null;
-      return peer.provenAt === Math.max(known.provenAt, message.echo) &&
+      const proof = message.echo < peer.resumedAt ? -1 : message.echo;
+      return peer.provenAt === Math.max(known.provenAt, proof) &&
         peer.heardSentAt === Math.max(known.heardSentAt, message.sentAt)
         ? null
         : `does not record the newest times that ${step.name(from)} has sent`;

@@ -126,20 +126,20 @@ describe('the property dynamic-threshold', () => {
 
 const PEER = { incarnation: 3, online: true, delay: 110_000, awaitedAt: 5 };
 const unsampled = 'an average of 125000 µs';
-const inView = { 'after.view.online.2': false, 'after.peers.2.online': true, at: 250_004 };
+const inView = { 'after.view.online.2': false, 'after.peers.2.online': true, at: 270_004 };
 
-// A delay of 5 ms moves the average from 125 ms to 110 ms. The base timeout is 0.
+// A delay of 5 ms moves the average from 125 ms to 110 ms. The base timeout is 20 ms.
 testCases(
   'recomputes the average and the timeout of a peer',
   {
     now: 10_003,
-    settings: { baseTimeout: 0, interval: 6_000, dynamicAdjustment: true },
+    settings: { baseTimeout: 20_000, interval: 6_000, dynamicAdjustment: true },
     beats: false,
     message: { incarnation: 3, echo: 1, latest: 1, held: 2 },
     known: { peers: [undefined, undefined, PEER] },
     before: { peers: [undefined, undefined, PEER] },
     after: { peers: [undefined, undefined, { ...PEER, online: false }] },
-    at: 220_001,
+    at: 240_001,
   },
   (s, { world, report }) => {
     const threshold = new DynamicThreshold(partial(s.settings), world, report);
@@ -155,10 +155,12 @@ testCases(
     [
       SILENT,
       {},
-      { at: 220_003 },
+      { at: 240_003 },
       { 'known.peers': [] },
       { now: 12_000, 'message.held': 1_999 },
-      { 'settings.dynamicAdjustment': false, at: 1 },
+      { 'settings.dynamicAdjustment': false, at: 20_001 },
+      // The heartbeat ends an outage, so its echo is no proof.
+      { 'settings.baseTimeout': 0, at: 219_999 },
       { at: 0, 'before.peers.2.online': false },
       { at: 0, 'after.peers.2.incarnation': 9 },
       { at: 0, 'message.incarnation': 9, 'known.peers': [] },
@@ -166,10 +168,10 @@ testCases(
       { 'before.peers': [] },
       { ...inView, 'message.echo': 0 },
     ],
-    ['offline after 220000 µs', { at: 220_000 }, { at: 220_004 }],
-    [unsampled, { now: 12_001, at: 250_001 }, { now: 12_001, beats: true, at: 250_001 }],
+    ['offline after 240000 µs', { at: 240_000 }, { at: 240_004 }],
+    [unsampled, { now: 12_001, at: 270_001 }, { now: 12_001, beats: true, at: 270_001 }],
     [
-      'seen after 249999 µs',
+      'seen after 269999 µs',
       { ...inView, 'message.echo': -1 },
       { ...inView, 'after.peers.2.incarnation': 9 },
     ],

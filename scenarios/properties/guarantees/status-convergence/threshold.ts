@@ -36,9 +36,9 @@ interface PeerEstimate {
   countedAt: number;
   /** Whether `slowFor` has reached its minimum. */
   wasPrompt: boolean;
-  /** The observer's time at which the last heartbeat arrived, unless that is unknown. */
-  arrivedAt: number | undefined;
-  /** Its time at which the last gap of more than 2 s between two heartbeats ended, or -1. */
+  /** The observer's time at which the last heartbeat arrived, or at which it began to wait for the first. */
+  arrivedAt: number;
+  /** Its time at which the last gap of more than the base timeout between two heartbeats ended, or -1. */
   resumedAt: number;
   /** The number of delay samples so far. */
   samples: number;
@@ -118,7 +118,7 @@ export class DynamicThreshold {
       slowFor: 0,
       countedAt: awaitedAt,
       wasPrompt: false,
-      arrivedAt: undefined,
+      arrivedAt: awaitedAt,
       resumedAt: -1,
       samples: 0,
     };
@@ -128,13 +128,12 @@ export class DynamicThreshold {
 
   private addSample(estimate: PeerEstimate, node: number, message: StatusHeartbeat): void {
     const isNewProof = message.echo > estimate.provenAt;
-    if (isNewProof) estimate.provenAt = message.echo;
     const now = this.view.localClock(node);
-    const gap = now - (estimate.arrivedAt ?? now);
-    estimate.arrivedAt = this.hasWaited(node) ? undefined : now;
+    if (now - estimate.arrivedAt > this.settings.baseTimeout) estimate.resumedAt = now;
+    estimate.arrivedAt = now;
+    if (isNewProof && message.echo >= estimate.resumedAt) estimate.provenAt = message.echo;
     // A heartbeat that waited at either end during a pause does not measure the network.
     if (message.held < 0 || this.hasWaited(node)) return;
-    if (gap > 2 * SECOND) estimate.resumedAt = now;
     const roundTrip = now - message.latest - message.held;
     const oneWay = Math.max(0, Math.floor(roundTrip / 2));
     const counts = isNewProof || !estimate.wasPrompt;
