@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -245,15 +245,17 @@ it('keeps a file that the set-up moves aside, and the tear-down puts back', asyn
   expect(readFileSync(join(directory, 'settings'), 'utf8')).toBe('own');
 });
 
+const VISIT = "await withShop((post) => post('/visits'));";
 const SWAP = 'mv settings saved && cp for-tests settings';
 const RESTORE = "fs.renameSync('saved', 'settings')";
 
 /** Checks tests between a step of the shell and a script in Node. Returns the report, and the files that may hold the settings. */
 async function checkSwapping(line: string, { script = '', tearDown = '', options = [] as string[] }) {
-  const directory = shopProject(
-    `const fs = require('node:fs'); await withShop((post) => post('/visits')); ${tearDown}`,
-    { settings: 'own', 'for-tests': 'test', 'script.cjs': `const fs = require('node:fs'); ${script}` },
-  );
+  const directory = shopProject(`const fs = require('node:fs'); ${VISIT} ${tearDown}`, {
+    settings: 'own',
+    'for-tests': 'test',
+    'script.cjs': `const fs = require('node:fs'); ${script}`,
+  });
   const result = await servers.check(directory, line, ...options);
   const names = readdirSync(directory).filter((name) => /^(?:settings|saved)/.test(name));
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
@@ -269,20 +271,50 @@ it.each([
   expect(result).toMatchObject({ checkedRoutes: ['POST /visits'], warnings: [] });
 });
 
-it('stops, and names a swapped file, if the tear-down writes what no real file holds', async () => {
-  const tearDown = `${RESTORE}; fs.appendFileSync('settings', '!')`;
-  const { result, files } = await checkSwapping(`${SWAP} && node test.cjs`, { tearDown });
-  expect(files).toEqual({ settings: 'test', saved: 'own' });
-  expect(result).toMatchObject({ warnings: [expect.stringMatching(/^Put .*saved back as .*settings:/)] });
+it('alters a swapped file once, if the shell copies it and the tear-down restores it with a change', async () => {
+  const tearDown = "fs.writeFileSync('settings', fs.readFileSync('saved') + '!')";
+  const line = 'cp settings saved && cp for-tests settings && node test.cjs';
+  const { result, files } = await checkSwapping(line, { tearDown });
+  expect(files).toEqual({ settings: 'own!', saved: 'own' });
+  expect(result).toMatchObject({ checkedRoutes: ['POST /visits'], warnings: [] });
+});
+
+const BACKUP = "fs.writeFileSync('saved', fs.readFileSync('settings'))";
+
+it.each([
+  ['is made in Node', 'node script.cjs && cp for-tests settings && node test.cjs; mv saved settings', ''],
+  [
+    'is not restored because a test fails',
+    `${SWAP} && node test.cjs && mv saved settings`,
+    'process.exit(1)',
+  ],
+  [
+    'is not restored because Lockstep ends the command',
+    `${SWAP} && node test.cjs; sleep 600; mv saved settings`,
+    '',
+  ],
+])('stops, and names the content of a swapped file whose backup %s', async (_name, line, tearDown) => {
+  const options = ['--max-silence', '3s'];
+  const { result } = await checkSwapping(line, { script: BACKUP, tearDown, options });
+  const [, copy] = /Put (\S+) back as \S+settings:/.exec(JSON.stringify(result)) ?? [];
+  expect(readFileSync(copy, 'utf8')).toBe('own');
   expect(result).toMatchObject({ cutShort: expect.stringContaining('cannot run again') as unknown });
 });
 
-it('saves a swapped file that the shell overwrites after a backup in Node', async () => {
-  const script = "fs.writeFileSync('saved', fs.readFileSync('settings'))";
-  const line = 'node script.cjs && cp for-tests settings && node test.cjs; mv saved settings';
-  const { result, files } = await checkSwapping(line, { script });
-  expect(files).toEqual({ settings: 'test', 'settings.before-lockstep': 'own' });
-  expect(result).toMatchObject({ warnings: [expect.stringContaining('settings.before-lockstep back as')] });
+it('keeps the content of a swapped file whose backup is made in Node if it is killed, and names it at the next start', async () => {
+  const directory = shopProject(VISIT, {
+    settings: 'own',
+    'script.cjs': `const fs = require('node:fs'); ${BACKUP}`,
+  });
+  const line = `${servers.variables} node script.cjs; echo test > settings; sleep 2; mv saved settings`;
+  const command = new LaunchedCommand(directory, ['check', '--in-place', '--', line]);
+  const settings = (): string => readFileSync(join(directory, 'settings'), 'utf8');
+  await expect.poll(settings, { interval: 5, timeout: 60_000 }).toBe('test\n');
+  command.signal('SIGKILL');
+  await command.ended;
+  const result = await servers.check(directory, 'node test.cjs');
+  const [, folder] = /that settings had before it is in (\S+)\."/.exec(JSON.stringify(result)) ?? [];
+  expect(readFileSync(join(folder, 'before', realpathSync(directory), 'settings'), 'utf8')).toBe('own');
 });
 
 it('names a route that the tests reach only with another server, and checks it if that is allowed', async () => {

@@ -14,6 +14,7 @@ const run = (line: string, limits = {}) =>
     { allowedHosts: [], isDisposable: false },
     { environment, directory: temporaryProject({}) },
   ).run(line, {
+    out: 'out',
     isSealed: true,
     allowed: [],
     maxSilenceMs: 0,
@@ -32,6 +33,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     connectionErrors: [],
     heldEffects: [],
     misplacedFiles: [],
+    fileNotes: [],
     notes: [],
     testFiles: [],
     failure: null,

@@ -4,11 +4,11 @@ import { createServerFolder } from '../../programs/api/sandbox.ts';
 import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { HeldEffect, TestFileEvent } from '../agent/messages/messages.ts';
+import { TestsLayer } from '../agent/effects/tests-layer.ts';
 import { layerFolderIn, writeAgentFiles } from './command/agent-files.ts';
 import { DamagedProcesses } from './command/damaged-processes.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
-import { SwappedFiles } from './command/swapped-files.ts';
 import { TestCommand } from './command/test-command.ts';
 import { Refusal } from './databases/database-server.ts';
 import { DatabaseServers } from './databases/database-servers.ts';
@@ -19,6 +19,8 @@ import { readHeldEffects } from './command/held-effects.ts';
 import { Hub } from './hub/hub.ts';
 import type { HubOwner, RequestHandler } from './hub/hub.ts';
 import type { Workspace } from './hub/workspace.ts';
+import { RunJournal } from './journal/run-journal.ts';
+import type { JournalEnd } from './journal/run-journal.ts';
 
 const POLL_MS = 100;
 const PUBLISHED: HeldEffect = { kind: 'published messages' };
@@ -26,6 +28,8 @@ const PUBLISHED: HeldEffect = { kind: 'published messages' };
 /** When a test command is ended, and who learns of its progress. */
 export interface RunOptions {
   readonly maxSilenceMs: number;
+  /** The folder of Lockstep's own output. */
+  readonly out: string;
   /** Whether the run has experiments, and so no effect outside the tests. */
   readonly isSealed: boolean;
   /** The servers, programs and absolute paths that the tests may use all the same. */
@@ -39,7 +43,7 @@ export interface RunOptions {
 }
 
 /** The outcome of running a test command. */
-export interface RunEnd {
+export interface RunEnd extends Partial<JournalEnd> {
   /** A description of the command's exit, such as `exit code 1`, or null if Lockstep has ended it. */
   readonly exit: string | null;
   /** Whether Lockstep has ended the command after the longest allowed silence, although it had work left. */
@@ -51,8 +55,6 @@ export interface RunEnd {
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
   readonly heldEffects: readonly HeldEffect[];
-  /** One sentence for each file that the user has to put back before the command may run again. */
-  readonly misplacedFiles?: readonly string[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
@@ -111,7 +113,9 @@ export class InPlaceRun implements HubOwner {
     const { isSealed, allowed } = options;
     hub.isSealed = isSealed;
     let command: TestCommand | undefined;
+    let journal: RunJournal | undefined;
     try {
+      if (isSealed) journal = new RunJournal(host, options.out);
       const { settings, environment } = await writeAgentFiles(
         folder,
         {
@@ -120,6 +124,7 @@ export class InPlaceRun implements HubOwner {
           isDisposable: this.databases.isDisposable,
           isSealed,
           allowed,
+          journalFolder: journal?.folder,
         },
         host,
       );
@@ -144,7 +149,7 @@ export class InPlaceRun implements HubOwner {
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
         heldEffects: [...readHeldEffects(settings), ...(hub.hasHeldBackMessage ? [PUBLISHED] : [])],
-        misplacedFiles: new SwappedFiles(settings).finish(),
+        ...journal?.close(new TestsLayer(settings), exit === 'exit code 0'),
         notes: [...this.notes],
         failure: this.failure,
       };
@@ -152,7 +157,7 @@ export class InPlaceRun implements HubOwner {
       command?.kill();
       hub.close();
       while (this.isExperimenting) await sleep(POLL_MS);
-      this.warnings = await this.databases.finish();
+      this.warnings = [...(journal?.warnings ?? []), ...(await this.databases.finish())];
       rmSync(folder, { recursive: true, force: true });
     }
   }

@@ -132,7 +132,7 @@ export class TestPasses {
   get whyCutShort(): string | undefined {
     const { passes, maxRequests, options } = this;
     if (this.hasMisplacedFiles)
-      return 'the tests cannot run again until you have put back the files in the warning: set them aside and restore them in the shell, or both in Node';
+      return 'the tests cannot run again until you have put back the files in the warning: set them aside and restore them in Node, or both in the shell, even if the tests fail';
     if (passes.some((pass) => hasSucceeded(pass) && pass.requests > 0)) return undefined;
     const furthest = passes.filter(({ requests, hasStalled }) => requests === maxRequests && !hasStalled);
     if (furthest.length === 0)
@@ -226,6 +226,7 @@ export class TestPasses {
     const run = new InPlaceRun(listener, options, host);
     const end = await run.run(line, {
       maxSilenceMs: options.maxSilenceMs,
+      out: options.out,
       isSealed,
       allowed: options.allowed.flatMap((name) =>
         name.includes('/') ? spellingsOf(name, host.directory) : name,
@@ -237,7 +238,8 @@ export class TestPasses {
     });
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
-    const { misplacedFiles = [] } = end;
+    const { misplacedFiles = [], fileNotes = [] } = end;
+    if (fileNotes.length > 0) host.progress.notes(fileNotes.map((text) => printable(text)));
     this.hasMisplacedFiles ||= misplacedFiles.length > 0;
     if (this.hasChangedOriginal || this.hasMisplacedFiles) this.isRepeatable = false;
     for (const warning of [...run.warnings, ...misplacedFiles]) this.warnings.add(warning);

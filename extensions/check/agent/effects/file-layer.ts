@@ -76,11 +76,6 @@ export class FileLayer {
     return existsSync(this.marks) ? ownedIn('/') : [];
   }
 
-  /** Returns when the layer took one of its `ownedPaths`, by the clock of the file system. */
-  ownedSince(path: string): number {
-    return lstatSync(this.marks + path).mtimeMs;
-  }
-
   /** Whether a location is in this layer itself. */
   contains(location: string): boolean {
     return location.startsWith(`${this.folder}/`);

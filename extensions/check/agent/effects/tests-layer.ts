@@ -16,13 +16,21 @@ const FOREIGN = /\/node_modules\/|^\/(?:proc|sys|dev)\//;
 /** A larger file is kept only if it is copied or moved. */
 const MAX_READ_BYTES = 2 ** 20;
 
+/** Returns the parts of a journal: the mirror of the project `before` a run, and the other real files that the tests have `used`. */
+export function journalParts(folder: string): { readonly before: string; readonly used: FileLayer } {
+  return { before: join(folder, 'before'), used: new FileLayer(join(folder, 'used')) };
+}
+
 /** The layer that has all files of a sealed run's tests. The layers of experiments lie on top of it. */
 export class TestsLayer extends FileLayer {
-  /** The real files that the tests have read, copied or moved, as they were at first. A step of the command may overwrite them. */
-  readonly originals: FileLayer;
+  private readonly journal: ReturnType<typeof journalParts> | undefined;
   private readonly temporary: string;
 
-  constructor({ layerFolder, allowed }: Pick<AgentSettings, 'layerFolder' | 'allowed'>) {
+  constructor({
+    layerFolder,
+    journalFolder,
+    allowed,
+  }: Pick<AgentSettings, 'layerFolder' | 'journalFolder' | 'allowed'>) {
     const temporary = join(layerFolder, 'tmp');
     const folders = [temporary, ...allowed.filter((name) => name.startsWith('/'))];
     super(join(layerFolder, 'tests'), {
@@ -30,19 +38,22 @@ export class TestsLayer extends FileLayer {
         folders.some((folder) => `${path}/`.startsWith(join(folder, '/'))) || CACHE.test(path),
     });
     this.temporary = temporary;
-    this.originals = new FileLayer(join(layerFolder, 'originals'));
+    this.journal = journalFolder === undefined ? undefined : journalParts(journalFolder);
   }
 
-  /** Keeps the real file at a path among the `originals`, because the tests may be making a backup of it. */
+  /** Adds a real file to the journal if that lacks it, because the tests may be making a backup on which a step relies. */
   keepOriginal(given: string, use: 'read' | 'copied'): void {
-    if (FOREIGN.test(given)) return;
+    const { journal } = this;
+    if (journal === undefined || FOREIGN.test(given)) return;
     try {
+      if (entryAt(journal.before + given)?.isFile() === true) return;
       const path = this.resolve(given, use === 'read');
       const entry = entryAt(path);
       if (entry === undefined || FOREIGN.test(path) || this.isDirect(path) || this.locate(path) !== path)
         return;
+      if (entryAt(journal.before + path)?.isFile() === true) return;
       if (use === 'copied' || (entry.isFile() && entry.size <= MAX_READ_BYTES))
-        this.originals.own(path, 'kept');
+        journal.used.own(path, 'kept');
     } catch {
       // The file is unreadable or too large, or another process is keeping it. The tests' operation is not affected.
     }

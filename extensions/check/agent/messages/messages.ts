@@ -38,6 +38,8 @@ export interface AgentSettings {
   readonly shimFolder: string;
   /** The folder with the layers to which files are diverted. */
   readonly layerFolder: string;
+  /** The folder that keeps the earlier content of real files. Only a sealed run has one. */
+  readonly journalFolder?: string | undefined;
   /** The folder in which the agents list the servers that the tests have started. */
   readonly serverFolder: string;
   /** An agent appends a {@link HeldEffect} to this file as a line of JSON. A message could be lost at its process's exit. */

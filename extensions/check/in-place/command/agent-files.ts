@@ -17,7 +17,10 @@ export const layerFolderIn = (folder: string): string => join(folder, 'layers');
 /** Writes the agent and its shims into a private folder. Returns its settings, and the environment that loads it. */
 export async function writeAgentFiles(
   folder: string,
-  hub: Pick<AgentSettings, 'hubPort' | 'mailPort' | 'token' | 'isDisposable' | 'isSealed' | 'allowed'>,
+  hub: Pick<
+    AgentSettings,
+    'hubPort' | 'mailPort' | 'token' | 'isDisposable' | 'isSealed' | 'allowed' | 'journalFolder'
+  >,
   { environment, directory }: { readonly environment: Environment; readonly directory: string },
 ): Promise<{ readonly settings: AgentSettings; readonly environment: Environment }> {
   const settings: AgentSettings = {

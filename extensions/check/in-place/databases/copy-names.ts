@@ -46,12 +46,16 @@ export class CopyNames {
   /** Whether a name is that of a copy whose process has ended. It is always false for copies from another machine. */
   isLeftOver(name: string): boolean {
     const [[whole, machine, pid] = []] = name.matchAll(MARKED);
-    if (whole !== name || machine !== this.machine) return false;
-    try {
-      process.kill(Number(pid), 0);
-      return false;
-    } catch (error) {
-      return (error as NodeJS.ErrnoException).code === 'ESRCH';
-    }
+    return whole === name && machine === this.machine && hasEnded(Number(pid));
+  }
+}
+
+/** Whether this machine has no process with an id. */
+export function hasEnded(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ESRCH';
   }
 }
