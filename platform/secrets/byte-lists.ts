@@ -5,7 +5,7 @@
  *   "((Uint8Array:((secret:NAME:bytes))))"  a typed array of a trace
  */
 
-const LIST = /\[\s*\d{1,3}(?:\s*,\s*\d{1,3}){4,}\s*\]/g;
+const LIST = /\[\s*\d{1,3}(?:\s*,\s*\d{1,3}){2,}\s*\]/g;
 const TYPED = /\{"\$":"Uint8Array","of":"\(\(bytes:([^"]*)"\}/g;
 const RESOLVED = String.raw`\(\((bytes|Uint8Array):([\d,]+)\)\)`;
 const RESOLVED_TEXT = new RegExp(`^${RESOLVED}$`);
@@ -19,7 +19,7 @@ export function maskedList(numbers: string, mask: (text: string) => string): str
 
 /** Masks the lists in a part of a JSON text that has no string. */
 export function maskLists(json: string, mask: (text: string) => string): string {
-  return json.length < 11
+  return json.length < 7
     ? json
     : json.replace(LIST, (list) => maskedList(list.replace(/[^\d,]/g, ''), mask) ?? list);
 }

@@ -4,7 +4,7 @@ import { traceLine } from '../../sim/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { withheldLike } from '../../sim/runs/trace/withheld-bytes.ts';
 import { ByteWithholder } from './byte-withholder.ts';
-import { maskJson, useSecretsOf } from './secrets.ts';
+import { maskJson, unmaskJson, useSecretsOf } from './secrets.ts';
 
 type Event = TraceEvent & { message: { data: string }; effects: { message: object }[] };
 
@@ -59,6 +59,29 @@ it('leaves no character of a secret that lies across two segments', () => {
 it('withholds a segment that cuts a secret, although the rest is sent later', () => {
   const [sent] = stored(eventsOf(`key: ${SECRET.slice(0, 3)}`, 2));
   expect(JSON.stringify(sent)).not.toContain(SECRET.slice(0, 3));
+});
+
+it.each([10, 30, 40])(
+  'withholds all that a client sends after a WebSocket handshake that is cut at %i',
+  (cut) => {
+    const handshake = 'GET / HTTP/1.1\r\nSec-WebSocket-Key: a2V5\r\n\r\n';
+    const packet = (at: number, data: string) => ({
+      effects: [{ message: { kind: 'data', connection: 'ann:1', to: 'server', at, data } }],
+    });
+    // The key 1, 1, 1, 1 leaves the secret's first characters readable.
+    const events = [
+      packet(0, handshake.slice(0, cut)),
+      packet(cut, handshake.slice(cut)),
+      packet(99, '[p6y,J'),
+    ];
+    expect(stored(events)[2].effects[0].message).toMatchObject({ data: '', withheld: { text: '6 bytes' } });
+  },
+);
+
+it('replaces the part of a secret in a list of bytes', () => {
+  const json = JSON.stringify({ chunk: [...Buffer.from(`key: ${SECRET.slice(0, 3)}`)] });
+  expect(maskJson(json)).not.toContain('90,113');
+  expect(unmaskJson(maskJson(json))).toBe(json);
 });
 
 it('lets a replay compare the size of withheld data', () => {

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { ClientStream } from './client-stream.ts';
 import { knownSecrets, maskInput } from './secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
@@ -14,6 +15,9 @@ interface Packet {
   data: string;
   withheld?: WithheldBytes;
 }
+
+/** Matches the start of a client's WebSocket message, which a description unmasks if it is whole. */
+export const MASKED_TEXT_FRAME = /^\x81[\x80-\xff]/;
 
 const CONTROL = /[^\t\n\r\x20-\xff]/;
 
@@ -54,6 +58,7 @@ export class ByteWithholder {
   private readonly describe: (packet: unknown) => string | undefined;
   /** What stands for the data of each segment that was withheld when it was sent. */
   private readonly sent = new Map<string, WithheldBytes>();
+  private readonly clients = new Map<string, ClientStream>();
 
   constructor(describe: (packet: unknown) => string | undefined) {
     this.describe = describe;
@@ -78,11 +83,21 @@ export class ByteWithholder {
     return [...arrived, ...sent].some(({ withheld }) => withheld !== undefined) ? traceLine(event) : line;
   }
 
+  private isMasked({ connection, to, at = 0, data }: Packet): boolean {
+    if (to !== 'server') return false;
+    const stream = this.clients.get(connection) ?? new ClientStream();
+    this.clients.set(connection, stream);
+    return stream.isMasked(at, data);
+  }
+
   /** The last packet gets the description of them all, as in a report. */
   private withhold(write: readonly Packet[]): void {
     const data = write.map((each) => each.data).join('');
-    if (isSearchable(write, data)) return;
-    const text = this.describe({ ...write[0], data }) ?? `${data.length} bytes`;
+    const isMasked = write[0] !== undefined && this.isMasked({ ...write[0], data });
+    if (!isMasked && isSearchable(write, data)) return;
+    const description =
+      isMasked && !MASKED_TEXT_FRAME.test(data) ? undefined : this.describe({ ...write[0], data });
+    const text = description ?? `${data.length} bytes`;
     for (const packet of write) {
       const withheld = { size: packet.data.length, ...(packet === write.at(-1) && { text }) };
       Object.assign(packet, { data: '', withheld });

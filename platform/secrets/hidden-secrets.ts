@@ -1,8 +1,7 @@
+import { MIN_CUT_CHARACTERS } from './cut-ends.ts';
 import { FORMS } from './forms.ts';
 import type { Secret } from './secret-finder.ts';
 
-/** Fewer characters are too often a secret's by chance, and then withholding them would disclose them. */
-const MIN_PIECE = 3;
 /** The length of the key with which a WebSocket client masks its frames. */
 const KEY_BYTES = 4;
 /** A masked secret is recognised by this many bytes, or by all of them if it is shorter. Below the minimum, chance would match. */
@@ -22,7 +21,7 @@ export class HiddenSecrets {
   constructor(secrets: readonly Secret[]) {
     for (const { value } of secrets) {
       for (const encode of FORMS.values())
-        this.texts.set(encode(value), Math.ceil((MIN_PIECE * encode(value).length) / value.length));
+        this.texts.set(encode(value), Math.ceil((MIN_CUT_CHARACTERS * encode(value).length) / value.length));
       const bytes = Buffer.from(value);
       const size = Math.max(MASKED_BYTES.min, Math.min(MASKED_BYTES.usual, bytes.length));
       for (let at = 0; at + size <= bytes.length; at += 1) {

@@ -95,6 +95,38 @@ it('leaves at most 5 characters of a secret that is cut anywhere', () => {
         expect(masker.mask(piece, 'edges')).not.toContain(TOKEN.slice(start, start + 6));
 });
 
+it.each([
+  ['text', (text: string) => text],
+  ['hexadecimal', (text: string) => Buffer.from(text).toString('hex')],
+  ['Base64', (text: string) => base64(text).replace(/.=+$/, '')],
+  ['an inspected Buffer', (text: string) => inspect(Buffer.from(text)).slice(8, -1)],
+  ['a list', (text: string) => [...Buffer.from(text)].join(', ')],
+])('replaces three or more characters of a secret in %s at an ellipsis', (name, encode) => {
+  for (let length = 3; length < TOKEN.length; length += 1)
+    for (const dots of ['…', '...']) {
+      const texts = [`bot${encode(TOKEN.slice(0, length))}${dots}`.replace(/bot(?=\d)/, '')];
+      if (name !== 'Base64' && dots === '…') texts.push(`a ${dots}${encode(TOKEN.slice(-length))} x`);
+      for (const text of texts) {
+        const masked = masker.mask(text, 'edges');
+        expect(masked.replace(/\(\(secret:TOKEN[^)]*\)\)|[, ]/g, '')).toMatch(/^(?:bot|a)?[….]+x?$/);
+        expect(unmask(masked, CURRENT)).toBe(text);
+      }
+    }
+});
+
+it.each([
+  ['an inspected Buffer', (bytes: Buffer) => inspect(bytes)],
+  ['an array in colours', (bytes: Buffer) => inspect([...bytes], { colors: true })],
+  ['indented JSON', (bytes: Buffer) => JSON.stringify(bytes, null, 2)],
+  ['JSON of a Uint8Array', (bytes: Buffer) => JSON.stringify(new Uint8Array(bytes))],
+])('replaces three or more bytes of a secret that the edge of %s cuts', (_, print) => {
+  for (let length = 3; length < TOKEN.length; length += 1)
+    for (const piece of [`key: ${TOKEN.slice(0, length)}`, `${TOKEN.slice(-length)} and so on`])
+      expect(masker.mask(`${print(Buffer.from(piece))} 7, 8`, 'edges').match(/secret:TOKEN:/g)).toHaveLength(
+        length,
+      );
+});
+
 it('replaces a fragment that is unlike a word in the middle of a sentence', () => {
   expect(masker.mask(`sends ${TOKEN.slice(0, 12)} to mail`, 'edges')).toBe(
     'sends ((secret:TOKEN:0-12)) to mail',

@@ -1,6 +1,8 @@
+import { cutEndsIn } from './cut-ends.ts';
 import { FORMS } from './forms.ts';
 import { HiddenSecrets } from './hidden-secrets.ts';
 import { findPrintedBytes } from './printed-bytes.ts';
+import type { Edges } from './printed-bytes.ts';
 import { SecretFinder, isWhole } from './secret-finder.ts';
 import type { Cuts, Occurrence, Secret } from './secret-finder.ts';
 import { SIGNED_TOKENS } from './signatures.ts';
@@ -28,10 +30,6 @@ const AT_MARKERS = /(\(\((?:secret:[^()\s]+|base64(?:url)?:(?:[\w.%-]|\(\(secret
 const MIN_TEXT_LENGTH = 4;
 const MAX_NAME_LENGTH = 200;
 
-/** Fewer characters are too often a secret's by chance, and then their marker would disclose them. */
-const MIN_BEGINNING = 3;
-const SHORT_BEFORE_ELLIPSIS = /(?<!\w)[^…]{3,5}(?=…)/g;
-
 const ALPHABETS = { base64: /[A-Za-z\d+/]/, base64url: /[\w-]/ } as const;
 type Alphabet = keyof typeof ALPHABETS;
 
@@ -42,11 +40,13 @@ const SIGNED = [...SIGNED_TOKENS].map(([form, { head, signature, sign }]) => ({
   masked: new RegExp(String.raw`${head}(\(\(secret:(${NAME}):${form}\)\))`, 'g'),
 }));
 
-function mapPieces(text: string, map: (piece: string) => string): string {
-  if (!text.includes(MARKER_START)) return map(text);
+function mapPieces(text: string, map: (piece: string, edges: Edges) => string): string {
+  if (!text.includes(MARKER_START)) return map(text, { start: true, end: true });
   return text
     .split(AT_MARKERS)
-    .map((piece, at) => (at % 2 === 0 ? map(piece) : piece))
+    .map((piece, at, all) =>
+      at % 2 === 0 ? map(piece, { start: at === 0, end: at === all.length - 1 }) : piece,
+    )
     .join('');
 }
 
@@ -70,7 +70,7 @@ export class Masker {
   mask(text: string, cuts: Cuts): string {
     if (this.isEmpty || text.length < MIN_TEXT_LENGTH) return text;
     const masked = this.maskFound(cuts === 'edges' ? this.withoutPrintedBytes(text) : text, cuts);
-    return cuts === 'edges' ? this.withoutBeginnings(masked) : masked;
+    return cuts === 'edges' ? this.withoutCutEnds(masked) : masked;
   }
 
   /** Whether a packet cuts a secret, or has one under the mask of a WebSocket frame. Nothing of it may then be shown. */
@@ -79,9 +79,9 @@ export class Masker {
   }
 
   private withoutPrintedBytes(text: string): string {
-    return mapPieces(text, (piece) => {
+    return mapPieces(text, (piece, edges) => {
       let [masked, at] = ['', 0];
-      for (const { start, end, name, form, from } of findPrintedBytes(piece, this.secrets)) {
+      for (const { start, end, name, form, from } of findPrintedBytes(piece, this.secrets, edges)) {
         masked += `${piece.slice(at, start)}${MARKER_START}${name}:${form}:${from}-${from + end - start}))`;
         at = end;
       }
@@ -139,19 +139,16 @@ export class Masker {
     return masked + text.slice(at);
   }
 
-  /** Replaces the first characters of a secret, if a word that is too short for the finder ends at an ellipsis. */
-  private withoutBeginnings(text: string): string {
-    if (!text.includes('…')) return text;
-    return mapPieces(text, (piece) =>
-      piece.replace(SHORT_BEFORE_ELLIPSIS, (word) => {
-        for (let at = 0; at <= word.length - MIN_BEGINNING; at += 1) {
-          const secret = this.secrets.find(({ value }) => value.startsWith(word.slice(at)));
-          if (secret !== undefined && (at === 0 || /\W/.test(word.charAt(at - 1))))
-            return `${word.slice(0, at)}${MARKER_START}${secret.name}:0-${word.length - at}))`;
-        }
-        return word;
-      }),
-    );
+  private withoutCutEnds(text: string): string {
+    if (!text.includes('…') && !text.includes('...')) return text;
+    return mapPieces(text, (piece) => {
+      let [masked, at] = ['', 0];
+      for (const found of cutEndsIn(piece, this.finder.encoded)) {
+        masked += piece.slice(at, found.start) + markerOf(found);
+        at = found.end;
+      }
+      return masked + piece.slice(at);
+    });
   }
 
   /**

@@ -7,7 +7,7 @@ export interface Secret {
 }
 
 /** A secret in one of its {@link FORMS}. */
-interface EncodedSecret {
+export interface EncodedSecret {
   readonly name: string;
   readonly form: string;
   readonly text: string;
@@ -54,6 +54,7 @@ const nextHash = (hash: number, text: string, at: number): number =>
 
 /** Finds secrets in texts, in one pass. */
 export class SecretFinder {
+  readonly encoded: readonly EncodedSecret[];
   /**
    * A hash table of all positions in all encoded secrets, by the {@link GRAM} characters there. A bucket has its last
    * entry, and an entry the one before it. Entry 0 ends a list.
@@ -76,7 +77,8 @@ export class SecretFinder {
         const minFragment = Math.max(GRAM, Math.ceil(characters * expansion));
         byText.set(text, { name, form, text, minFragment, expansion });
       }
-    for (const secret of [...byText.values()].reverse()) this.add(secret);
+    this.encoded = [...byText.values()];
+    for (const secret of [...this.encoded].reverse()) this.add(secret);
   }
 
   private add(secret: EncodedSecret): void {

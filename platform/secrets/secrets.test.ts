@@ -64,7 +64,7 @@ it('leaves at most two characters of a secret before an ellipsis', () => {
     expect(maskText(text)).toBe(`GET /?a=((secret:SHOP_TOKEN:0-${length}))… to shop`);
     expect(unmaskText(maskText(text))).toBe(text);
   }
-  expect(maskText('an oZq7…')).toBe('an oZq7…');
+  expect(maskText('an oZq7…')).toBe('an o((secret:SHOP_TOKEN:0-3))…');
 });
 
 it.each([(text: string) => text, (text: string) => Buffer.from(text)])(

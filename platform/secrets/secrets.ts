@@ -30,7 +30,7 @@ export function maskInput(text: string): string {
 /** Replaces the secrets in the strings and byte lists of JSON or JSON Lines. */
 export function maskJson(json: string, mask = maskText): string {
   if (knownSecrets().masker.isEmpty) return json;
-  return withMaskedArrays(mapJsonStrings(json, mask, (rest) => maskLists(rest, maskInput)));
+  return withMaskedArrays(mapJsonStrings(json, mask, (rest) => maskLists(rest, mask)));
 }
 
 /** Replaces the secrets in the strings of a value that JSON can hold. */

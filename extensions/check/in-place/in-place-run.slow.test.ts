@@ -55,13 +55,21 @@ it('ends a command that is silent, stopped or refused', async () => {
   ]);
 });
 
+it('passes on whole lines, so that no secret is cut, and the rest at the end', async () => {
+  const texts: string[] = [];
+  await run('printf to; sleep 0.1; echo error >&2; sleep 0.1; printf "ken\\nend"', {
+    onOutput: (text: string) => texts.push(text),
+  });
+  expect(texts).toEqual(['error\n', 'token\n', 'end']);
+});
+
 it('passes the output on without colours while the command runs', async () => {
   let output = '';
-  const { exit } = await run(String.raw`printf '\033[31mred'; sleep 60`, {
+  const { exit } = await run(String.raw`printf '\033[31mred\n'; sleep 60`, {
     onOutput: (text) => (output += text),
     isStopped: () => output !== '',
   });
-  expect({ exit, output }).toEqual({ exit: null, output: 'red' });
+  expect({ exit, output }).toEqual({ exit: null, output: 'red\n' });
 });
 
 it.runIf(process.platform === 'linux')('kills no process of another command', async () => {

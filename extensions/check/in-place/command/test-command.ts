@@ -7,6 +7,7 @@ import { TestOutput } from './test-output.ts';
 
 /** How long to wait for the remaining output after the command has exited. */
 const DRAIN_MS = 50;
+const MAX_LINE_LENGTH = 2 ** 20;
 
 /** The running test command, with all processes that it starts. */
 export class TestCommand {
@@ -14,8 +15,9 @@ export class TestCommand {
   readonly ended: Promise<string>;
   readonly output = new TestOutput();
   private readonly pid: number | undefined;
+  private readonly flushes: readonly (() => void)[];
 
-  /** Starts `line` as a shell command. `log` receives its output as it comes, without colours. */
+  /** Starts `line` as a shell command. `log` receives its output in whole lines, without colours. */
   constructor(
     line: string,
     directory: string,
@@ -31,12 +33,21 @@ export class TestCommand {
       detached: process.platform !== 'win32',
     });
     this.pid = child.pid;
-    for (const stream of [child.stdout, child.stderr])
+    this.flushes = [child.stdout, child.stderr].map((stream) => {
+      // A pipe can split a secret anywhere, and the log could not replace both parts.
+      let rest = '';
+      const pass = (length = rest.length): void => {
+        if (length > 0) log(stripVTControlCharacters(rest.slice(0, length)));
+        rest = rest.slice(length);
+      };
       stream.setEncoding('utf8').on('data', (text: string) => {
-        const plain = stripVTControlCharacters(text);
-        this.output.add(plain);
-        log(plain);
+        this.output.add(stripVTControlCharacters(text));
+        rest += text;
+        pass(rest.lastIndexOf('\n') + 1);
+        if (rest.length > MAX_LINE_LENGTH) pass();
       });
+      return pass;
+    });
     this.ended = new Promise<string>((resolve) => {
       child.on('error', ({ message }) => resolve(message));
       child.on('exit', (code, signal) => resolve(signal === null ? `exit code ${code}` : `signal ${signal}`));
@@ -53,8 +64,9 @@ export class TestCommand {
     return this.pid === undefined ? null : processGroup(this.pid);
   }
 
-  /** Kills all remaining processes of the command. */
+  /** Kills all remaining processes of the command, and passes on its unfinished lines. */
   kill(): void {
+    for (const flush of this.flushes) flush();
     if (this.pid !== undefined) killIfRunning(process.platform === 'win32' ? this.pid : -this.pid);
   }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { programLabels } from '../../runtime/labels/labels.ts';
 import { ManualClock } from '../../testing/manual-clock.ts';
 import { Connection } from './connection.ts';
 import { LINUX_ACK_DELAY } from './delayed-ack.ts';
@@ -178,4 +179,16 @@ it.each(Object.entries(SCRIPTS))('%s', (title, script) => {
   );
   const lines = script.split('\n').map((line) => line.split('→').map((part) => part.trim()));
   expect(lines.map(([step = '']) => host.step(step))).toEqual(lines.map(([, effects]) => effects));
+});
+
+it('keeps the masked bytes of a WebSocket client out of the labels of its segments', () => {
+  const host = new Host('client', 1);
+  const labels: unknown[] = [];
+  host.send = (_to, segment) => void labels.push(programLabels.message?.(segment));
+  const handshake = 'GET / HTTP/1.1\r\nSec-WebSocket-Key: a2V5\r\n\r\n';
+  host.connection.sendData(0, handshake);
+  host.connection.sendData(handshake.length, '\x81\x81\x01\x01\x01\x01c');
+  host.connection.sendData(99, 'rdbsdu');
+  host.connection.sendData(0, handshake);
+  expect(labels).toEqual(['GET /', 'a WebSocket message "b"', '6 bytes', 'GET /']);
 });

@@ -1,9 +1,11 @@
 import { inspect } from 'node:util';
+import { ClientStream } from '../../../../platform/secrets/client-stream.ts';
 import type { Micros, NodeIndex } from '../../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { DelayedAck } from './delayed-ack.ts';
 import { Handshake } from './handshake.ts';
+import { maskedSegments } from './masked-segments.ts';
 import { PendingRequests } from './pending-requests.ts';
 import { Receiver } from './receiver.ts';
 import type { Segment, Side } from './segment.ts';
@@ -43,6 +45,7 @@ export class Connection implements Transport, SenderConnection {
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
+  private readonly stream = new ClientStream();
   private readonly delayedAck: DelayedAck | null;
   /** Null before `use`; `close` may clear it. Its callbacks may write or close while a segment is handled. */
   private user: ConnectionUser | null = null;
@@ -334,12 +337,12 @@ export class Connection implements Transport, SenderConnection {
     // No power loss can split a real frame, so only its last part acknowledges the request.
     const received = isPartOfFrame && this.delayedAck !== null ? this.lastAckNumber : this.takeAckNumber();
     this.delayedAck?.onDataSent();
-    this.link.send(
-      this.peer,
+    const segment: Segment =
       request === undefined
         ? { kind: 'data', connection, to, received, room: window, at, data }
-        : { kind: 'data', connection, to, received, room: window, at, data, request },
-    );
+        : { kind: 'data', connection, to, received, room: window, at, data, request };
+    if (this.side === 'client' && this.stream.isMasked(at, data)) maskedSegments.add(segment);
+    this.link.send(this.peer, segment);
   }
 
   sendFin(at: number): void {

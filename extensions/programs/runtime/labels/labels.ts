@@ -1,3 +1,4 @@
+import { MASKED_TEXT_FRAME } from '../../../../platform/secrets/byte-withholder.ts';
 import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 import type { ReportFormatters } from '../../../../sim/index.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
@@ -24,6 +25,7 @@ import { formatLoss } from '../../os/disk/power-loss/lost-files.ts';
 import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
 import type { BlackholeNote } from '../../os/tcp/blackhole.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
+import { maskedSegments } from '../../os/tcp/masked-segments.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import type { Segment, Side } from '../../os/tcp/segment.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
@@ -60,7 +62,10 @@ export const programLabels: ReportFormatters = {
     if (payload.kind === 'datagram') return `a datagram ${quote(payload.data)}`;
     if (payload.kind !== 'data') return SEGMENTS[payload.kind];
     const { data, request, to } = payload;
-    return data === '' ? 'a part of a message' : formatData(data, to, request, () => formatSender(payload));
+    if (data === '') return 'a part of a message';
+    // Masked bytes mean nothing to a reader, but could be unmasked.
+    if (maskedSegments.has(payload) && !MASKED_TEXT_FRAME.test(data)) return `${data.length} bytes`;
+    return formatData(data, to, request, () => formatSender(payload));
   },
   request(body: unknown) {
     const request = formatRequest(body);
@@ -200,7 +205,9 @@ function mergeSegments(messages: readonly unknown[]): readonly unknown[] {
     latest.set(end, at);
     if (before === undefined || piece === undefined || piece.at + piece.data.length !== next.at) continue;
     whole[before] = { ...piece, data: '' };
-    whole[at] = withSenderOf(piece, { ...next, ...piece, data: piece.data + next.data });
+    const joined = withSenderOf(piece, { ...next, ...piece, data: piece.data + next.data });
+    if (maskedSegments.has(piece)) maskedSegments.add(joined);
+    whole[at] = joined;
   }
   return whole;
 }
@@ -240,9 +247,6 @@ function formatData(bytes: string, to: Side, requestLine: string | undefined, se
   const text = readableParts(data);
   return text === '…' ? `${sent.length} bytes` : `${sent.length} bytes ${quote(text)}`;
 }
-
-/** Matches the start of a client's WebSocket message. Its masked bytes mean nothing to a reader, but could be unmasked. */
-const MASKED_TEXT_FRAME = /^\x81[\x80-\xff]/;
 
 /** Control characters and invalid UTF-8. */
 const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/;
