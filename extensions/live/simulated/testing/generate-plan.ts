@@ -66,7 +66,8 @@ function slowLeader(plan: Plan): void {
   const leader = plan.host();
   const at = FORMED + 3 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
-  plan.inject(at, slowDisk(leader, plan.random.pick([700, 1500, 2500]), LONG_FAULT_END - at));
+  // Saves of more than an election timeout depose a leader anyway. Only the shorter ones need its handover.
+  plan.inject(at, slowDisk(leader, plan.random.pick([2500, 1500, 800, 700]), LONG_FAULT_END - at));
   plan.expectService(at, FAILOVER_SECONDS);
 }
 
