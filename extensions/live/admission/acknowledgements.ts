@@ -56,6 +56,12 @@ export class Acknowledgements {
         this.latest.set(entry.incarnation, entry);
   }
 
+  /** Returns an index up to which all other members have acknowledged the log. */
+  passedByAll({ configuration, durable }: RaftState<MachineTypes>): number {
+    const others = configuration.members.filter(({ incarnation }) => incarnation !== durable.incarnation);
+    return Math.min(...others.map(({ incarnation }) => this.latest.get(incarnation)?.index ?? 0));
+  }
+
   /** Returns what is known about the members of a configuration. */
   of({ members }: Configuration): readonly Acknowledged[] {
     return members.flatMap(({ incarnation }) => this.latest.get(incarnation) ?? []);

@@ -67,7 +67,7 @@ export class Admission {
   refusal: string | null = null;
   /** Resolves when the marker of a second cluster or of a refusal, if there is one, has been written. */
   marked: Promise<void> = Promise.resolve();
-  readonly landmarks = new Landmarks();
+  readonly landmarks = new Landmarks(() => (this.last ? this.acknowledgements.passedByAll(this.last) : 0));
   private readonly node: AdmittingNode;
   private readonly acknowledgements = new Acknowledgements();
   /** The Raft state of the last call of `onState`. */

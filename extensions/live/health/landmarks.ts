@@ -1,22 +1,22 @@
-import { entryAt } from '../../../core/raft/index.ts';
+import { entryAt, termAt } from '../../../core/raft/index.ts';
 import type { MachineTypes, RaftState, SnapshotRequest } from '../../../core/raft/index.ts';
 import { entryMark } from '../admission/entry-mark.ts';
 
-/** A committed entry, with its {@link entryMark}. */
-export type Landmark = readonly [index: number, term: number, mark: number];
+/** A committed entry. The last one of a term lacks its {@link entryMark}, because it may have been discarded. */
+export type Landmark = readonly [index: number, term: number, mark?: number];
 
 /** A leader's snapshot offer. Release 0.4.0 omits and ignores the landmarks. */
 export type MarkedOffer<M extends MachineTypes> = SnapshotRequest<M> & {
   readonly landmarks?: readonly Landmark[];
 };
 
-/** The number of landmarks that a node keeps. A term with a million entries has 21. */
+/** How many of the landmarks that all members have passed a node keeps. A term with a million entries has 22. */
 const MAX_LANDMARKS = 1_000;
 
 /**
- * The entries that a node remembers after it has discarded them: the first of each term, and those 1, 2, 4, 8 … places
- * after it. A majority that starts from older copies begins a term, so they show a follower that a snapshot does not
- * continue its own log.
+ * The entries that a node remembers after it has discarded them: the first and the last of each term, and those 1, 2, 4,
+ * 8 … places after the first. A majority that starts from older copies begins a term, so they show a follower that a
+ * snapshot does not continue its own log. A node forgets none that an absent member may need for that.
  */
 export class Landmarks {
   /** In the order of the log. The array is replaced when it changes. */
@@ -27,6 +27,12 @@ export class Landmarks {
   private termBegin = 0;
   /** The landmarks of the last offer that was meant for this node. */
   private offered: readonly Landmark[] | undefined;
+  private readonly passedByAll: () => number;
+
+  /** `passedByAll` returns an index up to which all other members have acknowledged the log. */
+  constructor(passedByAll: () => number) {
+    this.passedByAll = passedByAll;
+  }
 
   reset(all: readonly Landmark[]): void {
     const [index, term] = all.at(-1) ?? [0, 0];
@@ -51,14 +57,25 @@ export class Landmarks {
       const last = this.all.at(-1);
       if (entry.term !== last?.[1]) this.termBegin = index;
       else if (index - last[0] < last[0] - this.termBegin) continue;
-      this.all = [...this.all.slice(1 - MAX_LANDMARKS), [index, entry.term, entryMark(entry)]];
+      if (index === this.termBegin && last !== undefined && last[0] < index - 1)
+        this.add([index - 1, termAt(log, index - 1)]);
+      this.add([index, entry.term, entryMark(entry)]);
     }
     this.read = Math.max(this.read, commit);
   }
+
+  private add(landmark: Landmark): void {
+    const [all, passed] = [[...this.all, landmark], this.passedByAll()];
+    this.all = all.slice(Math.max(0, all.findLastIndex(([index]) => index <= passed) + 1 - MAX_LANDMARKS));
+  }
 }
 
-/** Returns whether two landmarks cannot be from the same log. */
-export function contradict([index, term, mark]: Landmark, other: Landmark): boolean {
-  if (index === other[0]) return term !== other[1] || mark !== other[2];
-  return (index - other[0]) * (term - other[1]) < 0;
+/** Returns whether some landmarks cannot all be from the same log. */
+export function contradict(landmarks: readonly Landmark[]): boolean {
+  const sorted = landmarks.toSorted(([first], [second]) => first - second);
+  return sorted.some(([index, term, mark], at) => {
+    const [nextIndex, nextTerm, nextMark] = sorted[at + 1] ?? [Infinity, Infinity];
+    if (index < nextIndex) return term > nextTerm;
+    return term !== nextTerm || (mark !== undefined && nextMark !== undefined && mark !== nextMark);
+  });
 }

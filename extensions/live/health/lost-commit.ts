@@ -23,12 +23,14 @@ export function lacksCommitted<M extends MachineTypes>(
     index <= committed && (index < log.baseIndex ? term > log.baseTerm : term !== termAt(log, index));
   const differs = ([index, term, mark]: Landmark): boolean =>
     conflicts(index, term) ||
-    (index > log.baseIndex && index <= committed && mark !== entryMark(entryAt(log, index)));
+    (mark !== undefined &&
+      index > log.baseIndex &&
+      index <= committed &&
+      mark !== entryMark(entryAt(log, index)));
   if (request.kind === 'snapshot') {
     const { snapshot, landmarks = [] } = request;
-    const isForeign = (each: Landmark): boolean =>
-      differs(each) || own.some((kept) => contradict(kept, each));
-    return conflicts(snapshot.index, snapshot.term) || landmarks.some(isForeign);
+    const offered: readonly Landmark[] = [...landmarks, [snapshot.index, snapshot.term]];
+    return offered.some(differs) || contradict([...own, ...offered]);
   }
   const { prevIndex, prevTerm, entries } = request;
   if (conflicts(prevIndex, prevTerm)) return true;
