@@ -53,6 +53,17 @@ describe('members that the last release has founded', () => {
     expect(await load.lostAt('a')).toEqual([]);
   });
 
+  it('let no command take effect that has failed just before a kill, while one voter has the old service', async () => {
+    const { site, operator, load } = await founded();
+    await load.failThrough('a');
+    await site.kill(...NAMES);
+    operator.install(null, 'a', 'b');
+    // The upgraded members are a majority, and usually elect one of them.
+    await Promise.all([operator.start('c'), operator.deploy('a', 1), operator.deploy('b', 1)]);
+    await load.writeThrough('b');
+    expect(await load.lostAt('b')).toEqual([]);
+  });
+
   it("keep serving while a recovery by today's code asks them", async () => {
     const { site, operator, load } = await founded();
     await site.stop('a');

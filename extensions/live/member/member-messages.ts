@@ -60,6 +60,7 @@ export class MemberMessages<M extends MachineTypes> {
       this.appends.onResponse(from, message);
       health.onAppendResponse(from, message);
     }
+    if (message.kind === 'blank') outcomes.consultation.onBlank(message.node);
     if (message.kind === 'timeout-now' && outcomes.suspension !== null) return;
     // The sender retries, as after a loss in the network.
     if (message.kind === 'ask' && runtime.isFull) return;

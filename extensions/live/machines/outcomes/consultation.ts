@@ -1,15 +1,19 @@
-import { isLeader } from '../../../../core/raft/index.ts';
+import { isLeader, termAt } from '../../../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../../sim/index.ts';
 import type { PeerNetwork } from '../../peers/peer-network.ts';
 import type { BatchId } from './batch-run.ts';
 import { PeerReports } from './peer-reports.ts';
+import type { FailureReport } from './peer-reports.ts';
 
 /**
  * How long a new leader lets its followers try the entries of earlier terms before it decides that one of their commands
  * has failed, in milliseconds, if nobody can have acknowledged that command. A follower may have applied it.
  */
 const TRIAL_MS = 2_000;
+
+/** How long an empty member that has asked to join is expected, in milliseconds. It asks again until it is a member. */
+const JOIN_MS = 10_000;
 
 /** The services of a member that a {@link Consultation} uses. */
 export interface ConsultationPort {
@@ -18,6 +22,8 @@ export interface ConsultationPort {
   /** Returns Raft's state. During a step, that is the state before it. */
   raft(): RaftState<MachineTypes>;
   readonly network: Pick<PeerNetwork, 'heard' | 'notify'>;
+  /** Transfers leadership to a voter, or to any one that is not suspended. */
+  handOver(target: NodeIndex | null): void;
 }
 
 /** Says whom a member must have asked about a batch whose outcome it does not know, and that it has not appended itself. */
@@ -26,10 +32,16 @@ export class Consultation {
   private readonly port: ConsultationPort;
   /** The term in which this member has last had to decide an earlier leader's entry, and when it first had to. */
   private trial = { term: 0, since: 0 };
+  /** When each empty member has last asked to join, also through another member. */
+  private readonly askedAt = new Map<NodeIndex, number>();
 
   constructor(port: ConsultationPort) {
     this.port = port;
     this.peers = new PeerReports((to, notice) => port.network.notify(to, notice));
+  }
+
+  onBlank(peer: NodeIndex): void {
+    this.askedAt.set(peer, performance.now());
   }
 
   request(key: number): void {
@@ -57,16 +69,38 @@ export class Consultation {
     if (!isLeader(raft)) return this.hasLeaderPassed(batch) && this.missing(key).length === 0;
     if (logsSuccess !== true || isSettled || this.peers.hasAnyPassed(key))
       return this.missing(key).length === 0;
-    if (this.trial.term !== raft.durable.term)
-      this.trial = { term: raft.durable.term, since: performance.now() };
-    const mustTry = performance.now() - this.trial.since < TRIAL_MS;
+    const mustTry = this.isInTrial();
     return this.port.network.heard().length === 0 || this.haveReported(key, mustTry);
   }
 
-  /** Returns the peers that have yet to try a batch. They include one that is about to take the place of a lost voter. */
+  /**
+   * Returns whether a leader leaves a batch of an earlier version to the voters that still have that version. Call it if
+   * release 0.4.0 has appended the batch, and may have reported a failure that nobody has stored. If a command throws for
+   * such a voter, or it takes long to try the batch, this hands over to it.
+   */
+  defers({ key, version, term }: BatchId): boolean {
+    const { role, durable } = this.port.raft();
+    // A leader in between may have had the new version, and acknowledged the command.
+    if (role.kind !== 'leader' || termAt(durable.log, role.firstIndex - 1) !== term) return false;
+    const older = this.heardVoters.filter((peer) => peer.version === version);
+    const witness = older.find(({ next, state }) => next === key && state === 'waiting');
+    const voter = witness ?? older.find(({ id }) => !this.peers.hasTried(id, key, durable.term));
+    if (voter === undefined) return false;
+    if (voter === witness || !this.isInTrial()) this.port.handOver(voter.id);
+    return true;
+  }
+
+  /**
+   * Returns the peers that have yet to try a batch. They include one that is about to take the place of a lost voter,
+   * because its request to join removes that voter before it need be connected.
+   */
   missing(key: number): readonly NodeIndex[] {
-    const { durable, fixed } = this.port.raft();
-    return [...new Set([...this.voters, ...this.port.network.heard()])].filter(
+    const { configuration, durable, fixed } = this.port.raft();
+    const members = configuration.members
+      .filter(({ suffrage }) => suffrage !== 'learner')
+      .map(({ id }) => id);
+    const joining = [...this.askedAt].filter(([, at]) => performance.now() - at < JOIN_MS).map(([id]) => id);
+    return [...new Set([...members, ...joining, ...this.port.network.heard()])].filter(
       (peer) => peer !== fixed.self && !this.peers.hasTried(peer, key, durable.term),
     );
   }
@@ -74,20 +108,26 @@ export class Consultation {
   /** Returns the voter with the highest version, among those that have a higher one or have come further than `next`. */
   successor(next: number): NodeIndex | undefined {
     const { version } = this.port;
-    const heard = this.port.network.heard();
-    const [best] = this.voters
-      .flatMap((id) => {
-        const report = this.peers.of(id);
-        return report === undefined || !heard.includes(id) ? [] : [{ id, ...report }];
-      })
+    const [best] = this.heardVoters
       .filter((peer) => peer.state !== 'suspended' && (peer.next > next || peer.version > version))
       .toSorted((a, b) => b.version - a.version || b.next - a.next);
     return best?.id;
   }
 
-  private get voters(): readonly NodeIndex[] {
-    const { members } = this.port.raft().configuration;
-    return members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
+  /** The connected voters that have reported. */
+  private get heardVoters(): readonly (FailureReport & { readonly id: NodeIndex })[] {
+    const heard = this.port.network.heard();
+    return this.port.raft().configuration.members.flatMap(({ id, suffrage }) => {
+      const report = this.peers.of(id);
+      return report === undefined || suffrage !== 'voter' || !heard.includes(id) ? [] : [{ id, ...report }];
+    });
+  }
+
+  /** Returns whether a leader still waits for its followers to try a batch. The first call in a term begins that time. */
+  private isInTrial(): boolean {
+    const { term } = this.port.raft().durable;
+    if (this.trial.term !== term) this.trial = { term, since: performance.now() };
+    return performance.now() - this.trial.since < TRIAL_MS;
   }
 
   private hasLeaderPassed({ key, term }: BatchId): boolean {

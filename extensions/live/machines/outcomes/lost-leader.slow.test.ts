@@ -31,7 +31,7 @@ async function losePowerAt(cluster: VersionedCluster, word: string): Promise<voi
 }
 
 const waitsFor = ({ warnings }: VersionedCluster, name: string) =>
-  eventually(() => expect(warnings).toHaveBeenCalledWith(expect.stringContaining(`or remove ${name} `)));
+  eventually(() => expect(warnings).toHaveBeenCalledWith(expect.stringContaining(`or remove ${name}.`)));
 
 describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %s service', (kind) => {
   /** Only `a` knows the word `new`, and nobody has a `machineVersion`. The others start again without it. */
@@ -93,9 +93,9 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     for (const name of ['b', 'c']) rmSync(cluster.local.path(`${name}/failed-commands`), { force: true });
     await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
     await eventually(() =>
-      expect(['b', 'c'].map((name) => cluster.members[name].metrics().suspension).join()).toContain(
-        'unknown new',
-      ),
+      expect(
+        [cluster.members.b, cluster.members.c].map((each) => each.metrics().suspension).join(),
+      ).toContain('unknown new'),
     );
     await cluster.run('c', 2);
     expect(await cluster.members.b.read('all')).toEqual(['new']);

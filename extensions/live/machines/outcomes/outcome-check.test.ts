@@ -7,7 +7,13 @@ function stateOf(kind: 'leader' | 'follower', applied: number, term = 2) {
   const entries = [1, 1, 1, 2].map((term) => ({ kind: 'noop', term }));
   const log = { baseIndex: 0, baseTerm: 0, entries, length: entries.length };
   const durable = { incarnation: 1, term, log, snapshot: { index: 0 } };
-  return { role: { kind, transfer: null }, leader: 0, commit: 4, durable, replica: { applied } };
+  return {
+    role: { kind, transfer: null, firstIndex: 4 },
+    leader: 0,
+    commit: 4,
+    durable,
+    replica: { applied },
+  };
 }
 
 /** Lets that member lead until it has applied an index. Its record has failures at 3, and at 5, which the log has lost. */
@@ -52,23 +58,24 @@ it.each([2, 4])(
 );
 
 /** Returns the follower 1 of the leader 0, which has committed but not applied entry 4, and the notices that it sends. */
-function follower(kind: 'leader' | 'follower' = 'follower') {
+function follower(kind: 'leader' | 'follower' = 'follower', version = 0) {
   const notices: { round: number }[] = [];
+  const handOver = vi.fn();
   const members = [0, 1].map((id) => ({ id, suffrage: 'voter' }));
   const raft = { ...stateOf(kind, 3), configuration: { members }, fixed: { self: 1 } };
   const check = new OutcomeCheck({
-    version: 0,
+    version,
     raft: () => raft,
     keyAfter: (index) => index + 1,
     oldestKey: () => 1,
     network: { heard: () => [0], notify: (_to, notice) => notices.push(notice) },
     nameOf: String,
     submit() {},
-    handOver() {},
+    handOver,
     log() {},
   });
   onTestFinished(() => check.close());
-  return { check, notices, raft };
+  return { check, notices, raft, handOver };
 }
 
 it.each([
@@ -124,3 +131,51 @@ it("a former leader whose unconfirmed command has failed learns that before it t
   check.onNotice(0, { kind: 'failures', round: 0, version: 0, next: 50, state: 'running', failures });
   expect({ differs: check.differs, released }).toEqual({ differs: true, released: [false] });
 });
+
+it.each([
+  ['is suspended', [5, 0, 0], true],
+  ['asks first if the log may lack its failure', [5, 0, 5], false],
+] as const)(
+  'a follower that cannot apply a command which its leader has passed %s',
+  (_, progress, isSuspended) => {
+    const { check } = follower();
+    const warning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warning.mockRestore());
+    check.leader.onAppend(2, progress);
+    const run = new BatchRun(['new'], () => {
+      throw new Error('unknown');
+    });
+    check.settle({ key: 4, version: 0, term: 2, logsSuccess: false }, run);
+    expect(check.suspension !== null).toBe(isSuspended);
+  },
+);
+
+it.each([
+  ['hands over to an older voter for which it has thrown', 1, 1, 'waiting', 0, false, [[0]]],
+  ['waits for an older voter that has yet to try it', 1, 1, 'running', 0, false, []],
+  ['hands over to that voter if it takes long', 1, 1, 'running', 2_000, false, [[0]]],
+  ['applies it if all voters are upgraded', 1, 2, 'waiting', 0, true, []],
+  ['applies it if a leader in between may have done so', 0, 1, 'waiting', 0, true, []],
+] as const)(
+  'an upgraded leader that inherits a command from release 0.4.0 %s',
+  (_, term, version, state, delay, isApplied, handovers) => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    onTestFinished(() => now.mockRestore());
+    const { check, notices, handOver } = follower('leader', 2);
+    const batch = { key: 3, version: 1, term };
+    const run = new BatchRun(['new'], (value) => ({ value }));
+    check.settle(batch, run);
+    const failures = { from: 3, to: 3, batches: [] };
+    check.onNotice(0, {
+      kind: 'failures',
+      round: Number(notices[0]?.round),
+      version,
+      next: 3,
+      state,
+      failures,
+    });
+    if (delay > 0) check.settle(batch, run);
+    now.mockReturnValue(delay);
+    expect([check.settle(batch, run), handOver.mock.calls]).toEqual([isApplied, handovers]);
+  },
+);

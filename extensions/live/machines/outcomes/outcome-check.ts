@@ -25,8 +25,6 @@ export interface OutcomePort extends ConsultationPort {
   oldestKey(): number;
   nameOf(node: NodeIndex): string;
   submit(request: Resumption | OutcomeRequest): void;
-  /** Transfers leadership to a voter, or to any one that is not suspended. */
-  handOver(target: NodeIndex | null): void;
   log(line: string): void;
 }
 
@@ -80,10 +78,10 @@ export class OutcomeCheck {
   /** Why it has waited for several seconds at a command that has thrown, although it is not suspended, or null. */
   stall: string | null = null;
   readonly failures: OwnFailures;
+  readonly consultation: Consultation;
   readonly leader = new LeaderProgress();
   private readonly port: OutcomePort;
   private readonly peers: PeerReports;
-  private readonly consultation: Consultation;
   private readonly entries = new OutcomeEntries();
   private readonly finality = new Finality();
   private waiting: Waiting | null = null;
@@ -150,16 +148,17 @@ export class OutcomeCheck {
     const isOwn = hasAppended && version <= this.port.version;
     if (isOwn) this.forgetFrom(key);
     if (!this.mayRun(batch)) return this.wait(key, run, () => this.mayRun(batch));
-    const known = logged ?? (isOwn ? undefined : this.knownFailures(batch));
     // Only a machine with a version promises that a command which throws changes nothing.
     const skips = version < this.port.version;
     // Another version could apply a command that has failed without a failure entry, so it first asks which have.
     const mustAsk = skips || logsSuccess === undefined || key < this.leader.loggedFrom;
+    const known = logged ?? (isOwn ? undefined : this.knownFailures(batch, !mustAsk));
     if (known === undefined && !hasAppended && mustAsk) {
       // A leader of release 0.4.0 may have reported such a failure, and forgotten it.
       const abstains = skips && logsSuccess === undefined;
       if (!this.consultation.mayTry(batch, !abstains && this.leader.hasRequested(key)))
         return this.wait(key, run, null, abstains);
+      if (abstains && this.consultation.defers(batch)) return this.wait(key, run, null, true);
     }
     const decides = (): boolean => isOwn || this.consultation.decides(batch, key < this.entries.statedBefore);
     const obstacle = run.continue({ known, skips, decides });
@@ -355,10 +354,13 @@ export class OutcomeCheck {
     this.failures.flush().then(onWritten, onWritten);
   }
 
-  private knownFailures({ key, term }: BatchId): readonly number[] | undefined {
+  /** Call it for a batch without a failure entry. `wouldBeLogged` if it has then succeeded once the leader has passed it. */
+  private knownFailures({ key, term }: BatchId, wouldBeLogged: boolean): readonly number[] | undefined {
+    const { leader, durable, commit } = this.port.raft();
+    const isPassed = wouldBeLogged && key < this.leader.knownBefore(durable.term, commit);
     // The failure entry of a batch from a journal may have been discarded.
-    const stated = term !== null && this.entries.covers(key) ? [] : undefined;
-    return this.failures.at(key) ?? stated ?? this.peers.failuresAt(key, this.port.raft().leader);
+    const stated = isPassed || (term !== null && this.entries.covers(key)) ? [] : undefined;
+    return this.failures.at(key) ?? stated ?? this.peers.failuresAt(key, leader);
   }
 
   /** Postpones a batch until `isReady` returns true, or without that, until the other members have reported on it. */
@@ -424,7 +426,7 @@ export class OutcomeCheck {
       this.warnOfSuspension('restart it with a version of the service that can apply that one');
     else
       this.warn(
-        `${this.stall}. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}`,
+        `${this.stall}. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}. If that leader had another version, let a voter try the command with it, or the command is lost`,
       );
   }
 
