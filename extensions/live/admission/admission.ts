@@ -75,7 +75,7 @@ export class Admission {
   private joining: { readonly greeting: Greeting; readonly heardAt: number } | null = null;
   /** When this node, while blank, has last refused a member of a cluster. */
   private refusedAt = -Infinity;
-  /** The clusters that this node, while blank, has found at the addresses in its settings, and whether they served. */
+  /** The members that this node, while blank, has found at the addresses in its settings, with their clusters and states. */
   private readonly listed = new Set<string>();
   /** The warnings that have been logged, so that none repeats. */
   private readonly warnings = new Set<string>();
@@ -177,7 +177,7 @@ export class Admission {
       awaitsCluster: this.awaitsCluster,
       listing,
     });
-    if (own.isBlank) this.onBlankVerdict(peer, verdict, listing?.hasPeer === true);
+    if (own.isBlank) this.onBlankVerdict(name, peer, verdict, listing?.hasPeer === true);
     switch (verdict.kind) {
       case 'admit':
         this.acknowledgements.merge(peer.standing.acknowledged);
@@ -242,10 +242,15 @@ export class Admission {
   }
 
   /** Has all peers reviewed again if a blank node has learned something that may change its verdicts on them. */
-  private onBlankVerdict({ cluster, standing }: Greeting, { kind }: Verdict, isListed: boolean): void {
+  private onBlankVerdict(
+    name: string,
+    { cluster, standing }: Greeting,
+    { kind }: Verdict,
+    isListed: boolean,
+  ): void {
     if (!cluster) return;
     const known = this.listed.size;
-    if (isListed) this.listed.add(`${clusterText(standing.ids)} ${standing.isServing}`);
+    if (isListed) this.listed.add(`${name} ${clusterText(standing.ids)} ${standing.isServing}`);
     if (this.listed.size > known || (kind === 'refuse' && !this.awaitsCluster))
       queueMicrotask(() => this.node.greetAgain());
     if (kind === 'refuse') this.refusedAt = performance.now();

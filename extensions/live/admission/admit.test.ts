@@ -127,8 +127,10 @@ describe('a blank node with addresses in its settings', () => {
   const at = (greeting: Greeting, isNamesake = false) => ({ greeting, isNamesake });
 
   it.each([
-    ['joins the cluster there at once', true, [], false, 'admit'],
-    ['admits a further member of that cluster', false, [at(member(1))], false, 'admit'],
+    ['joins the cluster there', true, [], true, 'admit'],
+    ['admits a further member of that cluster', false, [at(member(1))], true, 'admit'],
+    ['lets the first cluster there wait until the others have responded', true, [], false, 'undecided'],
+    ['lets a further member of that cluster wait too', false, [at(member(1))], false, 'undecided'],
     ['joins it beside a leftover there', true, [at(member(2))], true, 'admit'],
     [
       'joins neither of two clusters that serve there',

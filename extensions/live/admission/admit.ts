@@ -65,7 +65,8 @@ const refuse = (reason: Refusal): Verdict => ({ kind: 'refuse', reason });
  * 3. No wall clock decides anything, except among the folders that releases up to 0.3.0 have written.
  * 4. A recovered node halts nobody before it serves. It does not begin to serve beside a rival, or beside a leader of its
  *    old cluster, unless it names that cluster.
- * 5. A blank node joins no cluster that has merely dialed it, while its settings lead to another one.
+ * 5. A blank node asks all addresses in its settings before it joins a cluster. It joins none that has merely dialed it while
+ *    they lead to another one, and neither of two that serve there.
  */
 export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
   if (own.standing.proposed !== undefined)
@@ -152,11 +153,13 @@ function chooseCluster(
 function doubtAbout(peer: Greeting, { hasPeer, others, isComplete }: Listing): Refusal | null {
   const members = others.map(({ greeting }) => greeting).filter(({ cluster }) => cluster);
   const rivals = members.filter((each) => !mayShareCluster(each, peer) && !replaces(peer, each));
-  if (hasPeer || members.some((each) => mayShareCluster(each, peer)))
-    return rivals.some(({ standing }) => standing.isServing) ? 'not-meant' : null;
-  const isTaken = others.some(({ greeting, isNamesake }) => isNamesake && !greeting.cluster);
-  if (rivals.length > 0 || isTaken) return 'not-meant';
-  // All members may have moved, or an operator adds this node by hand.
+  if (hasPeer || members.some((each) => mayShareCluster(each, peer))) {
+    if (rivals.some(({ standing }) => standing.isServing)) return 'not-meant';
+  } else {
+    const isTaken = others.some(({ greeting, isNamesake }) => isNamesake && !greeting.cluster);
+    if (rivals.length > 0 || isTaken) return 'not-meant';
+  }
+  // A cluster that is at none of the addresses may have moved, or an operator adds this node by hand.
   return isComplete ? null : 'undecided';
 }
 
