@@ -176,6 +176,7 @@ it.each([
     });
     if (delay > 0) check.settle(batch, run);
     now.mockReturnValue(delay);
-    expect([check.settle(batch, run), handOver.mock.calls]).toEqual([isApplied, handovers]);
+    expect(check.settle(batch, run)).toBe(isApplied);
+    expect(handOver.mock.calls).toEqual(handovers);
   },
 );
