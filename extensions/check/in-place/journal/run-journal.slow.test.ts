@@ -84,6 +84,7 @@ it.each([
   ['node cp env bak; cp test env; node mv bak env', {}],
   ['mv data bak; mkdir data; cp test data/b; node rm data; node mv bak data', {}],
   ['cp -r data bak; cp test data/a; cp test data/b; node rm data; node mv bak data', {}],
+  ['cp -r data ../other; mv data bak; ln -s ../other data; node rm data; node mv bak data', {}],
   ['cp -r data bak; cp test data/b; node rm data; node mv bak data', {}],
 ])('puts back what the tests would have, and keeps no copy, after: %s', async (steps, added) => {
   const project = new Project();

@@ -1,4 +1,5 @@
 import { rmSync, rmdirSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { entryAt } from '../../agent/effects/file-layer.ts';
 import type { FileLayer } from '../../agent/effects/file-layer.ts';
 import { ContentIndex, areEqual, namesIn, treeAt } from './contents.ts';
@@ -41,7 +42,7 @@ export class SetAsideFiles {
     hasSucceeded: boolean,
   ): { readonly restored: readonly Entry[]; readonly left: readonly Entry[] } {
     const { journal, layer } = this;
-    const changed = journal.before.filter(({ path, copy }) => !areEqual(path, copy));
+    const changed = changedAmong(journal.before);
     const real = new ContentIndex(
       changed.length === 0
         ? []
@@ -92,4 +93,12 @@ export class SetAsideFiles {
       this.journal.keepReplaced(path);
     rmSync(path, { force: true });
   }
+}
+
+/** All below a directory that a link has replaced counts as changed, even if the link leads to equal files. */
+function changedAmong(entries: readonly Entry[]): readonly Entry[] {
+  const paths = new Set<string>();
+  for (const { path, copy } of entries)
+    if (paths.has(dirname(path)) || !areEqual(path, copy)) paths.add(path);
+  return entries.filter(({ path }) => paths.has(path));
 }
