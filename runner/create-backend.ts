@@ -1,6 +1,9 @@
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { objectiveProperties } from '../sim/index.ts';
-import type { Trace } from '../sim/index.ts';
+import type { CommonScenario, Trace } from '../sim/index.ts';
+import { expectBundledWith } from './backend/expect-mutants.ts';
+import type { LoadedSystem } from './backend/loaded-system.ts';
 import { readMutants } from './backend/mutant-catalogue.ts';
 import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.ts';
 import { CommandError } from './host/command-error.ts';
@@ -17,18 +20,25 @@ import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
 import { checkedConfiguration, configuredScenario } from './files/configuration-loader.ts';
-import { loadScenario } from './files/scenario-loader.ts';
+import { loadScenario, readInputText } from './files/scenario-loader.ts';
+import { releaseNamedIn } from './system/system-scenario.ts';
 import { backendFor, openSystem } from './system/system-backend.ts';
 import { openSystemTrace } from './system/system-trace.ts';
 import { expectSecretsOfHeader } from './replay/masked-trace.ts';
 
 /** Creates the backend that runs both the built-in system and users' systems. */
-export function createBackend(host: Host): SimulationBackend {
-  const { loaded, form, catalogue, properties } = DEFAULT_SYSTEM;
+export function createBackend(host: Host, loaded = DEFAULT_SYSTEM.loaded): SimulationBackend {
+  const { form, catalogue, properties } = DEFAULT_SYSTEM;
   const { knownBugs } = loaded.system;
   const backend: SimulationBackend = {
-    backendFor: (nameOrPath, mutant, upgradeFrom, coverage) =>
-      backendFor(nameOrPath, mutant, backend, host, upgradeFrom, coverage),
+    async backendFor(nameOrPath, mutant, upgradeFrom, coverage) {
+      const own = await backendFor(nameOrPath, mutant, backend, host, upgradeFrom, coverage);
+      if (own !== null) return own;
+      const ref = upgradeFrom ?? releaseOfScenario(nameOrPath, host);
+      if (ref === undefined) return backend;
+      expectBundledWith(mutant, host, backend);
+      return createBackend(host, await withEarlierCluster(ref, host));
+    },
     scenarios: () => catalogue.list(),
     // Include the service-level objectives that scenarios can declare.
     properties: () => [...properties, ...objectiveProperties()],
@@ -44,7 +54,7 @@ export function createBackend(host: Host): SimulationBackend {
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
       const { config } = changes;
-      const configured = configuredScenario(scenario, config ?? [], form, host);
+      const configured = configuredScenario(upgraded(scenario, loaded), config ?? [], form, host);
       const source = isDefault ? 'default' : isScenarioPath(nameOrPath) ? 'user' : 'built-in';
       const opened = openSystem({ loaded, source, ...configured, ...named }, changes, host);
       return { ...opened, notes: [...notes, ...(opened.notes ?? [])] };
@@ -57,12 +67,40 @@ export function createBackend(host: Host): SimulationBackend {
       if (isRecordedConfiguration(configuration)) return openRecordedTrace(trace, configuration, path);
       const { isScriptConfiguration, openScriptTrace } = await import('./replay/script-trace.ts');
       if (isScriptConfiguration(configuration)) return openScriptTrace(trace, configuration, path);
-      return isSystemConfiguration(configuration)
-        ? openTraceOfModule(trace, configuration, path, mutant, host)
-        : openSystemTrace(trace, loaded, path, host);
+      if (isSystemConfiguration(configuration))
+        return openTraceOfModule(trace, configuration, path, mutant, host);
+      const ref = DEFAULT_SYSTEM.releaseOf(trace.header);
+      return openSystemTrace(
+        trace,
+        ref === undefined ? loaded : await withEarlierCluster(ref, host),
+        path,
+        host,
+      );
     },
   };
   return backend;
+}
+
+async function withEarlierCluster(ref: string, host: Host): Promise<LoadedSystem> {
+  const { loadEarlierCluster } = await import('./built-in/earlier-cluster.ts');
+  return loadEarlierCluster({ ref, host });
+}
+
+/** Returns the commit that a scenario file names, if it names one. */
+function releaseOfScenario(nameOrPath: string, { directory }: Host): string | undefined {
+  if (!isScenarioPath(nameOrPath)) return undefined;
+  return releaseNamedIn(readInputText('scenario', nameOrPath, resolve(directory, nameOrPath)));
+}
+
+/** Returns a scenario that starts with the system's earlier controllers, if it has any. */
+function upgraded(scenario: CommonScenario, { upgrade }: LoadedSystem): CommonScenario {
+  if (upgrade === undefined) return scenario;
+  if (!('system' in scenario) || scenario.system !== 'controllers')
+    throw new CommandError(
+      'usage',
+      `--upgrade-from needs controllers, but ${scenario.name} can have plain Raft members`,
+    );
+  return DEFAULT_SYSTEM.upgraded(scenario, upgrade.commit);
 }
 
 /** Opens the trace of a user's system, loading the current version of its module from the recorded path. */

@@ -49,7 +49,7 @@ interface OpenedSystem {
 
 /**
  * Returns a backend for a user's system if the path is its module, or a scenario file that names its module.
- * Otherwise returns the built-in backend.
+ * Otherwise returns null.
  *
  * @throws {CommandError} if the module or the scenario is invalid
  */
@@ -60,11 +60,9 @@ export async function backendFor(
   host: Host,
   upgradeFrom?: string,
   coverage = false,
-): Promise<SimulationBackend> {
+): Promise<SimulationBackend | null> {
   const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom, coverage);
-  if (opened === null && upgradeFrom !== undefined)
-    throw new CommandError('usage', '--upgrade-from requires your own system: name it with --system');
-  if (opened === null) return shipped;
+  if (opened === null) return null;
   const { loaded } = opened;
   if (loaded.isShipped === true) expectBundledWith(mutant, host, shipped);
   const form = formOf(loaded, host);

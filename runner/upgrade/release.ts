@@ -48,6 +48,12 @@ export class Release implements EarlierRelease {
     return new Release(from, await commitOf(from.ref, folder, from.host.environment));
   }
 
+  /** The revision as the user gave it, with its commit. */
+  get name(): string {
+    const { ref, commit } = this;
+    return commit.id.startsWith(ref) ? commit.id.slice(0, 7) : `${ref} (${commit.id.slice(0, 7)})`;
+  }
+
   async program(file: string): Promise<string | null> {
     const path = this.pathOf(file);
     if (path === null) return null;

@@ -9,7 +9,10 @@ import { upgradeError } from './repository.ts';
  *
  * @throws {CommandError} if no program starts with the release
  */
-export function describeUpgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }: Release): string {
+export function describeUpgradedNodes(
+  system: DefinedSystem,
+  { ref, name: from, hasProgram }: Release,
+): string {
   if (!hasProgram)
     throw upgradeError(`${ref} has none of the programs that are to be upgraded`, [
       "Each is looked up at its current path. One that has moved needs both: program('./old.ts', { next: './new.ts' })",
@@ -22,7 +25,6 @@ export function describeUpgradedNodes(system: DefinedSystem, { ref, commit, hasP
       )
       .map(({ name }) => name)
       .join(', ');
-  const from = commit.id.startsWith(ref) ? commit.id.slice(0, 7) : `${ref} (${commit.id.slice(0, 7)})`;
   const others = named(null) === '' ? '' : `; with the current code throughout: ${named(null)}`;
   return `upgraded from ${from}: ${named('upgrade')}${others}`;
 }

@@ -10,7 +10,7 @@ import { clientTerms } from '../nodes/raft-cluster/client-terms.ts';
 import { outsidersIn } from '../nodes/raft-cluster/outsiders.ts';
 import { plannedLearners } from '../nodes/raft-cluster/planned-learners.ts';
 import { raftCluster } from '../nodes/raft-cluster/system.ts';
-import type { ClusterRequest } from '../nodes/raft-cluster/system.ts';
+import type { ClusterLayout, ClusterRequest } from '../nodes/raft-cluster/system.ts';
 import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { slowestNetwork } from '../input/regions/regions.ts';
 
@@ -74,6 +74,13 @@ const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();
 export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
   const known = clusters.get(generated);
   if (known !== undefined) return known;
+  const cluster = withAcceptance(raftCluster(layoutOf(generated)), generated, contextOf(generated));
+  clusters.set(generated, cluster);
+  return cluster;
+}
+
+/** Returns the size and the settings of a generated run's cluster. */
+export function layoutOf(generated: GeneratedRun): ClusterLayout {
   const { voters, spares, clients, options, controller, clientSettings, balancer, discovery, through } =
     generated;
   const above = {
@@ -85,10 +92,7 @@ export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
     ...(through === undefined ? {} : { through }),
   };
   const staggered = generated.staggered === undefined ? {} : { staggered: generated.staggered };
-  const layout = { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
-  const cluster = withAcceptance(raftCluster(layout), generated, contextOf(generated));
-  clusters.set(generated, cluster);
-  return cluster;
+  return { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
 }
 
 /**

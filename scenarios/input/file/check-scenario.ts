@@ -23,7 +23,7 @@ import { checkRegions } from '../regions/check-regions.ts';
 import { nodesNamed, regionNames } from '../regions/regions.ts';
 import { SETTINGS } from '../settings/table.ts';
 import { statedIn } from '../settings/values.ts';
-import { actionKeyOf, nodesOfAction } from './scenario.ts';
+import { actionKeyOf, changesVersion, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-schemas.ts';
@@ -74,6 +74,17 @@ export function checkScenario(
   checkBalancer(scenario, report);
   checkOperator(scenario, report);
   checkSystem(scenario, source, report);
+  checkUpgrades(scenario, report);
+}
+
+function checkUpgrades({ upgradeFrom, faults = [] }: Scenario, report: ReportProblem): void {
+  const position = faults.findIndex(changesVersion);
+  if (upgradeFrom === undefined && position >= 0)
+    report(
+      ['faults', position],
+      'a change of version',
+      'the key upgradeFrom, with the commit that the controllers start with',
+    );
 }
 
 /**

@@ -66,7 +66,7 @@ function wordOrList<const Word extends string, Item>(
 /** The schema of one item of a scenario's `faults`. */
 export const actionSchema: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
   noun: 'fault',
-  variants: [...faultVariants(FAULT_NAMES), ...operatorVariants],
+  variants: [...faultVariants(FAULT_NAMES, ['any', 'versions']), ...operatorVariants],
   common: ['at', 'after', 'for', 'by'],
   keyOf: actionKeyOf,
 });
@@ -95,6 +95,11 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
     'system',
     systemSchema,
     'What is simulated. `raft`: plain Raft members; `controllers`: controllers, with all their subsystems above Raft; `either`: one or the other, as the seed decides. Default raft.',
+  ),
+  optional(
+    'upgradeFrom',
+    text('a tag, a branch or a commit', '\\S+', 300),
+    'The commit of Lockstep whose controllers the run starts with, as for `--upgrade-from`. Each seed draws their upgrades, unless `faults` states any.',
   ),
   optional('cluster', clusterSchema, 'The nodes and their settings.'),
   optional('network', networkSchema, NETWORK_DOC),

@@ -35,6 +35,7 @@ export interface Scenario {
   /** The default seed of a run. */
   readonly seed?: number | string;
   readonly system?: SystemKind;
+  readonly upgradeFrom?: string;
   readonly cluster?: ClusterSettings;
   readonly network?: NetworkSettings;
   readonly disk?: DiskSettings;
@@ -121,4 +122,9 @@ export function nodesOfAction(action: OperatorAction): readonly NodeRef[] {
 /** Returns a plan's request as an operator's action, or undefined if it is not one. */
 export function actionOf(request: ClusterRequest): OperatorAction | undefined {
   return request.kind === 'operation' || request.kind === 'lie' || isQuery(request) ? undefined : request;
+}
+
+/** Returns whether an action is an upgrade or a downgrade. */
+export function changesVersion(action: ScenarioAction): boolean {
+  return 'fault' in action && action.fault.kind === 'restart' && action.fault.version !== undefined;
 }

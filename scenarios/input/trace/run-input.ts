@@ -57,7 +57,8 @@ function isConfiguration(value: unknown): value is TraceConfiguration {
   if (!isRecord(value) || value['system'] !== SYSTEM) return false;
   const { drawn: generated, selected } = value;
   if (!isRecord(generated) || !(selected === null || areTexts(selected))) return false;
-  const { properties } = generated;
+  const { properties, upgradeFrom = '' } = generated;
+  if (typeof upgradeFrom !== 'string') return false;
   return (
     RECORDS.every((name) => isRecord(generated[name])) && (properties === undefined || areTexts(properties))
   );

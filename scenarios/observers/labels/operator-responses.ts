@@ -1,7 +1,8 @@
-import { handleHttpRequest, listControllers } from '../../../core/controller/index.ts';
+import { handleHttpRequest } from '../../../core/controller/index.ts';
 import type { OperatorAnswers } from '../../../sim/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
+import { listOf } from '../../nodes/releases/own-version.ts';
 
 const REQUEST = { kind: 'http', tag: 0, method: 'GET' } as const;
 
@@ -23,7 +24,7 @@ export function operatorResponses(
   );
   const { body } = handleHttpRequest(controller.raft, { ...REQUEST, target: '/raft-checks' }, now);
   const unhealthy = (body?.data.checks ?? []).filter(({ healthy }) => !healthy).map(({ id }) => id);
-  const rows = listControllers(controller).map(({ id, isLeader, isVoter, online }) => {
+  const rows = listOf(controller).map(({ id, isLeader, isVoter, online }) => {
     const role = isLeader ? 'leader' : isVoter ? 'voter' : 'learner';
     return [names[id] ?? String(id), `${role}, ${online ? 'online' : 'offline'}`] as const;
   });

@@ -1,6 +1,6 @@
-import { listControllers } from '../../../core/controller/index.ts';
 import type { ControllerState, ListedController, ClusterEvent } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { listOf } from '../../nodes/releases/own-version.ts';
 import type { View } from '../../properties/cluster.ts';
 import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
 import type { StatusRows } from '../../properties/documented/status-rows.ts';
@@ -33,7 +33,7 @@ export function snapshotOf(
   connections: ConnectionTimes,
 ): ListSnapshot {
   const nodes = states.map((_, node) => node);
-  const lists = states.map((state) => (state === undefined ? [] : listControllers(state)));
+  const lists = states.map((state) => (state === undefined ? [] : listOf(state)));
   return {
     at: view.now,
     wrong: wrongEntries(states, truth),
@@ -50,7 +50,7 @@ export function snapshotOf(
 /** Counts the rows in these controllers' lists that differ from the true status, where there is one. */
 export function wrongEntries(states: readonly (ControllerState | undefined)[], truth: StatusRows): number {
   return states.flatMap((state, a) =>
-    (state === undefined ? [] : listControllers(state)).filter(
+    (state === undefined ? [] : listOf(state)).filter(
       ({ id, online }) => truth.expected(a, id)?.online === !online,
     ),
   ).length;
@@ -61,7 +61,7 @@ export function listMoment(snapshot: ListSnapshot, title: string, view: View): L
   const lists = new Map<string, { observers: string[]; rows: readonly ListedRow[] }>();
   snapshot.states.forEach((state, observer) => {
     if (state === undefined) return;
-    const listed = listControllers(state);
+    const listed = listOf(state);
     if (listed.length === 0) return;
     const truth = snapshot.truth[observer] ?? [];
     const connected = snapshot.connections[observer] ?? [];

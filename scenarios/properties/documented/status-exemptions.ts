@@ -15,6 +15,9 @@ export const SUSPENDED = defineExcuse({ effect: 'exempt', cause: 'after a clock 
 /** Exemption e. */
 export const BUSY = defineExcuse({ effect: 'exempt', cause: 'on a controller that could not respond' });
 
+/** Exemption f. */
+export const EARLIER_RULE = defineExcuse({ effect: 'exempt', cause: 'on or under a controller of 0.4.0' });
+
 /** An exemption, and the true time from which it lets the 3 s count. */
 export interface Postponement {
   readonly excuse: Excuse;
@@ -24,12 +27,14 @@ export interface Postponement {
 /** No heartbeat of a leader counts for longer, unless a link stays slow. */
 const MAX_VIEW_AGE: Micros = 3_000_000;
 
-/** Finds exemptions a to d for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
+/** Finds exemptions a to d and f for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
 export class Postponements {
   private readonly world: Observation;
   private readonly rows: StatusRows;
   /** By node: the true time until which it has held a lease, or Infinity while it does. */
   private readonly ledUntil = new Map<number, Micros>();
+  /** The nodes that ran a version without the three rules when they last held a lease. */
+  private readonly laxLeaders = new Set<number>();
   /** By both nodes: the true time until which their links were last held up. */
   private readonly heldUntil: Micros[][];
   /** By node: the true and local times at which it last stopped running, until it runs again. */
@@ -49,24 +54,43 @@ export class Postponements {
   }
 
   /** Returns the exemptions that may apply to a row. */
-  of({ observer, subject, expected }: StatusRow): readonly Postponement[] {
+  of(row: StatusRow): readonly Postponement[] {
+    const { world } = this;
+    const leaders = this.leadersOf(row);
+    const isLax = world.isLax(row.observer) || leaders.some((node) => this.laxLeaders.has(node));
+    return [
+      ...this.postponements(row, leaders),
+      ...(isLax ? [{ excuse: EARLIER_RULE, until: world.now }] : []),
+    ];
+  }
+
+  /** Returns the recent leaders whose statuses can still count in a row. */
+  private leadersOf({ observer, subject }: StatusRow): readonly number[] {
+    const { world } = this;
+    const { reachability } = this.rows;
+    const slowOf = (leader: number): Micros =>
+      Math.max(world.extendedUntil(leader, subject), world.extendedUntil(observer, leader));
+    const wokeAt = this.wakings.findLast(({ node }) => node === observer)?.at ?? 0;
+    const heardUntil = (leader: number): Micros =>
+      Math.max(reachability.provableUntil(observer, leader), world.extendedUntil(observer, leader), wokeAt);
+    return [...this.ledUntil]
+      .filter(([node, until]) => {
+        const countsUntil = Math.min(Math.max(until, slowOf(node)), heardUntil(node)) + MAX_VIEW_AGE;
+        return node !== observer && world.now <= countsUntil;
+      })
+      .map(([node]) => node);
+  }
+
+  private postponements(
+    { observer, subject, expected }: StatusRow,
+    leaders: readonly number[],
+  ): readonly Postponement[] {
     const { world } = this;
     const { reachability } = this.rows;
     const latest = (excuse: Excuse, times: readonly Micros[]): Postponement => ({
       excuse,
       until: Math.max(0, ...times),
     });
-    const slowOf = (leader: number): Micros =>
-      Math.max(world.extendedUntil(leader, subject), world.extendedUntil(observer, leader));
-    const wokeAt = this.wakings.findLast(({ node }) => node === observer)?.at ?? 0;
-    const heardUntil = (leader: number): Micros =>
-      Math.max(reachability.provableUntil(observer, leader), world.extendedUntil(observer, leader), wokeAt);
-    const leaders = [...this.ledUntil]
-      .filter(([node, until]) => {
-        const countsUntil = Math.min(Math.max(until, slowOf(node)), heardUntil(node)) + MAX_VIEW_AGE;
-        return node !== observer && world.now <= countsUntil;
-      })
-      .map(([node]) => node);
     const sources = [observer, ...leaders];
     // The observer's own slow link to a leader matters only if that leader's statuses last longer than usual.
     const lasting = leaders.filter(
@@ -101,8 +125,11 @@ export class Postponements {
 
   private readLease(node: number): void {
     const { world, ledUntil } = this;
-    if (world.responses(node)?.holdsLease === true) ledUntil.set(node, Infinity);
-    else if (ledUntil.get(node) === Infinity) ledUntil.set(node, world.now);
+    if (world.responses(node)?.holdsLease === true) {
+      ledUntil.set(node, Infinity);
+      if (world.isLax(node)) this.laxLeaders.add(node);
+      else this.laxLeaders.delete(node);
+    } else if (ledUntil.get(node) === Infinity) ledUntil.set(node, world.now);
   }
 
   private readConditions(node: number): void {

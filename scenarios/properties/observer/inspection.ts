@@ -1,20 +1,12 @@
-import { stepController } from '../../../core/controller/index.ts';
-import type {
-  ControllerRequest,
-  ControllerResponse,
-  ControllerState,
-  ListedMember,
-} from '../../../core/controller/index.ts';
+import type { ListedMember } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { FOREIGN } from '../../nodes/raft-cluster/outsiders.ts';
 import { asController, diskOf } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
+import { responseOf } from '../../nodes/releases/own-version.ts';
 import type { View } from '../cluster.ts';
 import type { ClusterData, Responses } from '../documented/observation.ts';
 import { isInitialised } from '../tracking/disk-state.ts';
-
-/** The id of the observer's requests, which no client's request has. */
-const INSPECTION = -2;
 
 const LIST = { kind: 'list-controllers', tag: 0 } as const;
 const MEMBERS = { kind: 'list-members', tag: 0 } as const;
@@ -29,13 +21,11 @@ const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks
 /** The simulator does not hold the disk of the other cluster's controller. */
 const FOREIGN_DATA: ClusterData = { cluster: -1, incarnation: -1 };
 
-const ignore = (): void => undefined;
-
 /** Returns a controller's responses at this local time, or undefined if the state is not a running controller's. */
 export function responsesOf(state: ClusterTypes['State'] | undefined, now: Micros): Responses | undefined {
   const running = asController(state);
   if (running === undefined) return undefined;
-  const [list, health] = [request(running, LIST, now), request(running, RAFT_CHECKS, now)];
+  const [list, health] = [responseOf(running, LIST, now), responseOf(running, RAFT_CHECKS, now)];
   const body = health?.kind === 'http-response' ? health.body : null;
   const passes = (check: string): boolean =>
     body?.data.checks.some(({ id, healthy }) => id === check && healthy) === true;
@@ -50,41 +40,17 @@ export function responsesOf(state: ClusterTypes['State'] | undefined, now: Micro
 /** Returns the rows of a controller's `GET /members` at this local time. */
 export function membersOf(state: ClusterTypes['State'] | undefined, now: Micros): readonly ListedMember[] {
   const running = asController(state);
-  const response = running && request(running, MEMBERS, now);
+  const response = running && responseOf(running, MEMBERS, now);
   return response?.kind === 'members' ? response.members : [];
 }
 
 /** Returns whether the status or the body of a controller's leader endpoint claims leadership at this local time. */
 export function claimsToLead(state: ClusterTypes['State'] | undefined, now: Micros): boolean {
   const running = asController(state);
-  const response = running && request(running, LEADER_ENDPOINT, now);
+  const response = running && responseOf(running, LEADER_ENDPOINT, now);
   return (
     response?.kind === 'http-response' && (response.status === 200 || response.body?.raft?.isLeader === true)
   );
-}
-
-/** Passes a request through the controller's own step, and discards everything but the response. */
-function request(
-  state: ControllerState,
-  body: ControllerRequest,
-  now: Micros,
-): ControllerResponse | undefined {
-  let response: ControllerResponse | undefined;
-  const respond = (id: number, sent: ControllerResponse): void => {
-    // Any step also ends the forwarded requests of clients that have timed out.
-    if (id === INSPECTION) response = sent;
-  };
-  const out = {
-    send: ignore,
-    save: ignore,
-    setTimer: ignore,
-    clearTimer: ignore,
-    respond,
-    note: ignore,
-    halt: ignore,
-  };
-  stepController(state, { kind: 'request', id: INSPECTION, body }, now, out);
-  return response;
 }
 
 /** Returns whether two sets of responses agree in everything that a specification reads. */

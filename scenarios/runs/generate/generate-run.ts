@@ -11,10 +11,11 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../../sim/index.ts';
+import { deploymentOf } from '../../../sim/system/generate/generate-deployment.ts';
 import type { BalancerSettings } from '../../nodes/balancer/balancer-settings.ts';
 import { handshakesOf } from '../../nodes/balancer/handshakes.ts';
 import { DEFAULTS } from '../../input/file/defaults.ts';
-import { nodesOfAction } from '../../input/file/scenario.ts';
+import { changesVersion, nodesOfAction } from '../../input/file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../../input/file/scenario.ts';
 import { isLivenessChecked } from '../../properties/bounds.ts';
 import { ONLY_IF_NAMED } from '../../system/known-properties.ts';
@@ -101,6 +102,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...generateStarts(scenario, streams, size),
     ...episodes.actions(chaos),
     ...generateChaosActions(features, situation, streams, settings, periods),
+    ...generateUpgrades(scenario, seed, size, chaos),
   ];
   const names = namesOf(size, balancer !== undefined);
   const fixed = (scenario.faults ?? []).map((action) =>
@@ -131,6 +133,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   return {
     scenario: scenario.name,
     seed,
+    ...ifDefined('upgradeFrom', scenario.upgradeFrom),
     voters: size.voters,
     spares: size.spares,
     ...(scenario.cluster?.starts === undefined ? {} : { staggered: true as const }),
@@ -178,6 +181,21 @@ function generateStarts(
   return Array.from({ length: voters }, (_, index) => {
     return { at: intIn(stream, starts), fault: { kind: 'start', node: memberName(index) } };
   });
+}
+
+/** Draws a deployment, unless the scenario states its own. A shrunk one does, even if no upgrade is left. */
+function generateUpgrades(
+  { upgradeFrom, shrunkWith, faults = [] }: Scenario,
+  seed: number | string,
+  { voters, spares }: ClusterSize,
+  chaos: Micros,
+): readonly ScenarioAction[] {
+  if (upgradeFrom === undefined || shrunkWith !== undefined || faults.some(changesVersion)) return [];
+  return deploymentOf(
+    seed,
+    Array.from({ length: voters + spares }, (_, index) => memberName(index)),
+    chaos,
+  );
 }
 
 function generateClientSettings(

@@ -17,6 +17,8 @@ export interface GeneratedRun {
   /** The scenario's name. */
   readonly scenario: string;
   readonly seed: number | string;
+  /** The commit whose code the controllers start with; absent: the current code. */
+  readonly upgradeFrom?: string;
   /** Voters at the start. */
   readonly voters: number;
   readonly spares: number;

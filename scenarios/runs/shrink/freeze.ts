@@ -30,6 +30,7 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
     name: scenario.name,
     summary: scenario.summary,
     system: generated.controller === undefined ? undefined : 'controllers',
+    upgradeFrom: generated.upgradeFrom,
     cluster: omitUndefined({
       nodes: exactRange(generated.voters),
       spares: rangeUnlessDefault(generated.spares, DEFAULTS.spares),

@@ -17,6 +17,8 @@ interface Deployed {
   readonly isOrdered: boolean;
 }
 
+const STREAM = 'generate/deployment';
+
 type Change = readonly [deployed: Deployed, to: Version];
 
 /**
@@ -28,19 +30,39 @@ export function withDeployment(
   system: ConfiguredSystem,
   kinds: readonly FaultOption[],
 ): SystemInput {
-  const stream = streams(input.seed).stream('generate/deployment');
-  const order = orderFrom(stream, system);
-  if (order.length === 0 || input.span.chaos === 0) return input;
+  const stream = streams(input.seed).stream(STREAM);
+  const drawn = faultsFrom(stream, orderFrom(stream, system), input.span.chaos, kinds);
+  if (drawn.length === 0) return input;
+  const faults = [...input.plan.faults, ...drawn].toSorted((a, b) => a.at - b.at);
+  return { ...input, plan: { ...input.plan, faults } };
+}
+
+/** Draws the upgrades and downgrades of such a deployment, for nodes that may change in any order. */
+export function deploymentOf(
+  seed: number | string,
+  nodes: readonly string[],
+  chaos: Micros,
+): readonly TimedFault[] {
+  const stream = streams(seed).stream(STREAM);
+  const order = stream.shuffle(nodes.map((node) => ({ node, isMigration: false, isOrdered: false })));
+  return faultsFrom(stream, order, chaos, []);
+}
+
+function faultsFrom(
+  stream: Stream,
+  order: readonly Deployed[],
+  chaos: Micros,
+  kinds: readonly FaultOption[],
+): readonly TimedFault[] {
+  if (order.length === 0 || chaos === 0) return [];
   // A system that lists `upgrade` without `downgrade` gets no rollback.
   const changes = changesFrom(stream, order, kinds.includes('downgrade') || !kinds.includes('upgrade'));
-  const times = timesFrom(stream, changes.length, input.span.chaos);
-  const drawn = changes.flatMap(([{ node, isMigration }, version], position): TimedFault[] => {
+  const times = timesFrom(stream, changes.length, chaos);
+  return changes.flatMap(([{ node, isMigration }, version], position): TimedFault[] => {
     const at = times[position] ?? missing('time of a change');
     const crashes = isMigration ? crashesFrom(stream, node, kinds) : [];
     return [...crashes, { kind: 'restart', node, version } as const].map((fault) => ({ at, fault }));
   });
-  const faults = [...input.plan.faults, ...drawn].toSorted((a, b) => a.at - b.at);
-  return { ...input, plan: { ...input.plan, faults } };
 }
 
 /**

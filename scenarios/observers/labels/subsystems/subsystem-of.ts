@@ -8,6 +8,7 @@ import { HEADLINES } from '../../../properties/headlines.ts';
 import { MEMBERSHIP_KINDS } from '../../../nodes/raft-cluster/membership-kinds.ts';
 import { asController, asForeign, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import { earlierOf } from '../../../nodes/releases/own-version.ts';
 import { ALL_PROPERTIES, subjectOf } from '../../../system/known-properties.ts';
 import type { NodeNames } from '../field-format.ts';
 import { electionDetails, electionState } from './election-fields.ts';
@@ -202,6 +203,7 @@ function ofMember(fields: Fields<MemberState>): NonNullable<Subsystem['state']> 
 function ofController(fields: Fields<ControllerState>): NonNullable<Subsystem['state']> {
   return (state: ClusterTypes['State'], time) => {
     const controller = asController(state) ?? asForeign(state);
-    return controller === undefined ? undefined : fields(controller, time);
+    // These fields are the current version's.
+    return controller === undefined || earlierOf(state) !== undefined ? undefined : fields(controller, time);
   };
 }
