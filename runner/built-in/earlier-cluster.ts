@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -19,12 +19,15 @@ const ENTRY_POINT = 'scenarios/nodes/releases/release.ts';
 /** The file that defines the nodes. A commit without the entry point, such as 0.4.0, gets one from it. */
 const NODES = 'scenarios/nodes/raft-cluster/system.ts';
 
-const ADAPTER = `import { listControllers } from './core/controller/index.ts';
+/** The paths of the fields that checks read, as 0.4.0 has them. */
+const RELEASED_FIELDS = 'dev/released/controller-fields.json';
+
+const adapterWith = (fields: string): string => `import { listControllers } from './core/controller/index.ts';
 import { raftCluster } from './${NODES}';
 export const release = {
   nodes: (layout) => raftCluster(layout).nodes,
   list: listControllers,
-  fields: [],
+  fields: ${fields},
   convergesStrictly: false,
 };`;
 
@@ -44,7 +47,9 @@ export async function loadEarlierCluster(from: UpgradeFrom): Promise<LoadedSyste
   if (core === null || (await source.files(join(root, NODES))) === null)
     throw upgradeError(`${from.ref} has no ${NODES}`, ['Name 0.4.0 or a later commit.']);
   const copy = dirname(core);
-  const contents = existsSync(join(copy, ENTRY_POINT)) ? `export * from './${ENTRY_POINT}';` : ADAPTER;
+  const contents = existsSync(join(copy, ENTRY_POINT))
+    ? `export * from './${ENTRY_POINT}';`
+    : adapterWith(readFileSync(join(root, RELEASED_FIELDS), 'utf8'));
   const { release, places } = await evaluate(contents, copy, root).catch((error: unknown) => {
     throw upgradeError(`the controllers of ${from.ref} cannot be loaded: ${messageOf(error)}`);
   });

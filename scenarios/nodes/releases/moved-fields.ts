@@ -1,22 +1,22 @@
-import type { Field } from './release.ts';
-
 /** A field that two versions keep in different places, as lists of keys. */
 export interface Move {
   readonly from: readonly string[];
   readonly to: readonly string[];
 }
 
-/** Returns the fields below `root` that an earlier version keeps elsewhere. One that it does not list is where it was in 0.4.0. */
+/** Returns the fields below `root` that an earlier version keeps elsewhere, each after its parent. */
 export function movesOf(
-  earlier: readonly Field[],
-  current: readonly Field[],
+  earlier: readonly string[],
+  current: readonly string[],
   root: 'state' | 'disk',
 ): readonly Move[] {
-  return current.flatMap(({ path, original }) => {
-    const before = earlier.find((each) => each.original === original)?.path ?? original;
-    const [[first, ...to], [, ...from]] = [path.split('.'), before.split('.')];
-    return first === root && before !== path ? [{ from, to }] : [];
-  });
+  return current
+    .flatMap((path, position) => {
+      const before = earlier[position] ?? path;
+      const [[first, ...to], [, ...from]] = [path.split('.'), before.split('.')];
+      return first === root && before !== path ? [{ from, to }] : [];
+    })
+    .sort((a, b) => a.to.length - b.to.length);
 }
 
 /** Returns an earlier version's value with those fields in their current places too. Without a move, that is the value itself. */

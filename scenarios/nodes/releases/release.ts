@@ -15,17 +15,10 @@ export interface ClusterRelease {
   /** Returns the nodes of a cluster, with this commit's processes and prepared disks. The members come first. */
   nodes(layout: ClusterLayout): readonly NodeSpec<ClusterTypes>[];
   list(state: ControllerState): readonly ListedController[];
-  /** The paths of the fields that checks read, each after its parent. */
-  readonly fields: readonly Field[];
+  /** The paths of the fields that checks read. A position is the same field in all versions, so rows are only appended. */
+  readonly fields: readonly string[];
   /** Whether its controllers keep the three rules of `converges-in-3s`. */
   readonly convergesStrictly: boolean;
-}
-
-/** A field of a controller's state or disk. */
-export interface Field {
-  readonly path: string;
-  /** Its path in 0.4.0, which identifies it in all versions. */
-  readonly original: string;
 }
 
 /** Is `Path` if that leads to a field of `T`. */
@@ -33,12 +26,11 @@ type Existing<T, Path extends string> = Path extends `${infer Key extends keyof 
   ? `${Key}.${Existing<NonNullable<T[Key]>, Rest>}`
   : Path & keyof T;
 
-/** After you have renamed or moved a field, give its new path, and its former one as `original`. */
+/** Makes the type check fail for a field that was renamed or moved, so that its row gets the new path. */
 function field<const Path extends string>(
   path: Path & Existing<{ state: ControllerState; disk: ControllerDurable }, Path>,
-  original: string = path,
-): Field {
-  return { path, original };
+): string {
+  return path;
 }
 
 /** This commit. */
