@@ -112,7 +112,7 @@ function joinSupervisor() {
  * @param {readonly string[]} argv
  */
 function wantsCoverage(argv) {
-  return argv.find((word) => word === '--' || word === '--coverage') === '--coverage';
+  return (argv.find((word) => /^--(?:coverage|changed(?:=.*)?)?$/s.test(word)) ?? '--') !== '--';
 }
 
 /**

@@ -114,6 +114,8 @@ export { formatLeft } from './text/time-left.ts';
 export { fitLine } from './text/fitted-line.ts';
 export { keptTestLines } from './terminal/kept-test.ts';
 export type { KeptTest } from './run/shrunk-report.ts';
+export { changeDocument, changeReport, changeVerdict } from './coverage/change-report.ts';
+export type { ChangeSummary } from './coverage/change-report.ts';
 export { PointTally } from './coverage/code-point.ts';
 export type {
   CodeCoverage,

@@ -3,6 +3,7 @@ import { COMMAND } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
 import { COMPARISON } from '../commands/campaign/comparison-command.ts';
+import { CHANGED } from '../commands/changed/changed-command.ts';
 import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
 import { configureOverview, configureSubcommandHelp, writeHelp } from './help.ts';
@@ -15,6 +16,7 @@ import {
 import { showOptionsOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { repeatableOption, runOptions } from '../options/run-options.ts';
+import { changeOf } from '../options/change.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { comparisonOf } from '../options/comparison.ts';
 import type { Subcommands } from './subcommands.ts';
@@ -106,6 +108,10 @@ function commandLine(
     // The word `campaign` is optional, because the options already imply it.
     const [first] = args[0] === 'campaign' ? args.slice(1) : args;
     if (first !== undefined) throw unknownCommandError(first, [...subcommands.tasks.keys()]);
+    if (raw.changed !== undefined) {
+      take({ request: changeOf(raw), action: CHANGED });
+      return;
+    }
     if (raw.vary !== undefined) {
       take({ request: comparisonOf(raw), action: COMPARISON });
       return;

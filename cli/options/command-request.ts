@@ -1,4 +1,9 @@
-import type { CampaignRequest, ComparisonRequest, RunRequest } from '../../runner/backend/run-request.ts';
+import type {
+  CampaignRequest,
+  ChangeRequest,
+  ComparisonRequest,
+  RunRequest,
+} from '../../runner/backend/run-request.ts';
 
 /** The options that select the output format. */
 export interface ShowOptions {
@@ -29,4 +34,9 @@ export interface CampaignCommand extends CampaignRequest, ShowOptions, JunitOpti
 /** The command line of a comparison of settings. */
 export interface ComparisonCommand extends ComparisonRequest, ShowOptions {
   readonly command: 'comparison';
+}
+
+/** The command line of `--changed`. */
+export interface ChangeCommand extends ChangeRequest, ShowOptions {
+  readonly command: 'changed';
 }

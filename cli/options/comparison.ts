@@ -1,7 +1,6 @@
-import { CommandError } from '../../runner/host/command-error.ts';
 import type { ComparisonCommand } from './command-request.ts';
 import { variedKeysOf } from './key-values.ts';
-import { jobsOf } from './raw-options.ts';
+import { expectOnly, jobsOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
 import { sharedOptionsOf } from './run-or-campaign.ts';
 import { seedRangeValue } from './values.ts';
@@ -10,7 +9,7 @@ import { seedRangeValue } from './values.ts';
 export const DEFAULT_COMPARED_SEEDS = '1..10';
 
 /** The options that apply to a comparison. It shrinks nothing, so `--no-shrink` is one of them. */
-const ACCEPTED: ReadonlySet<string> = new Set<keyof RawOptions>([
+const ACCEPTED: readonly (keyof RawOptions)[] = [
   ...([
     'vary',
     'set',
@@ -25,7 +24,7 @@ const ACCEPTED: ReadonlySet<string> = new Set<keyof RawOptions>([
   ] as const),
   ...(['properties', 'mutant', 'upgradeFrom', 'shrink', 'report', 'out', 'json', 'quiet'] as const),
   'requireComplete',
-]);
+];
 
 /**
  * Converts the options to the request for a comparison of settings.
@@ -33,12 +32,7 @@ const ACCEPTED: ReadonlySet<string> = new Set<keyof RawOptions>([
  * @throws {CommandError} of kind `usage` if the options are invalid or conflict
  */
 export function comparisonOf(raw: RawOptions): ComparisonCommand {
-  const other = Object.keys(raw).find((name) => !ACCEPTED.has(name));
-  if (other !== undefined) {
-    const option = `--${other.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-    const hint = other === 'seed' ? 'use --seeds' : 'use it with --set, for one value';
-    throw new CommandError('usage', `${option} cannot be used with --vary: ${hint}`);
-  }
+  expectOnly(raw, ACCEPTED, '--vary', 'use it with --set, for one value');
   return {
     command: 'comparison',
     varied: variedKeysOf(raw.vary ?? []),

@@ -35,6 +35,7 @@ export interface RawOptions {
   readonly mutant?: string;
   readonly upgradeFrom?: string;
   readonly coverage?: true;
+  readonly changed?: string | true;
   readonly trace?: true;
   readonly report?: true;
   readonly out?: string;
@@ -92,4 +93,24 @@ export function outOf({ out }: RawOptions): string {
 /** Returns the path of the JUnit XML file, or null if none was requested. */
 export function junitOf({ junit }: RawOptions): string | null {
   return junit === undefined ? null : pathValue('--junit', junit);
+}
+
+/**
+ * Checks that only these options are given beside `option`.
+ *
+ * @throws {CommandError} of kind `usage` for any other
+ */
+export function expectOnly(
+  raw: RawOptions,
+  accepted: readonly (keyof RawOptions)[],
+  option: string,
+  hint: string,
+): void {
+  const other = Object.keys(raw).find((name) => !accepted.some((each) => each === name));
+  if (other === undefined) return;
+  const given = `--${other.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  throw new CommandError(
+    'usage',
+    `${given} cannot be used with ${option}: ${other === 'seed' ? 'use --seeds' : hint}`,
+  );
 }

@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { NEARBY_RUNS } from '../../runner/fix/check-fix.ts';
+import { DEFAULT_CHANGE_SEEDS } from './change.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
 import { DEFAULT_COMPARED_SEEDS } from './comparison.ts';
 
@@ -63,7 +64,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       new Option(
         '--upgrade-from <REF>',
-        "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/your-code/upgrades.md)",
+        "start with the programs or controllers of this git tag or commit, and upgrade them to the working tree's (see docs/your-code/upgrades.md)",
       ),
       new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
     ],
@@ -84,6 +85,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       repeatableOption(
         '--vary <KEY=VALUES>',
         `compare values of a key, such as fall=1,2,3 or inter=1s..3s:500ms (default: --seeds ${DEFAULT_COMPARED_SEEDS}; see docs/cluster/settings.md)`,
+      ),
+      new Option(
+        '--changed [REF]',
+        `test the code that differs from a git commit, with the stored scenarios and seeds that reach it (default: the uncommitted work or the last commit, and --seeds ${DEFAULT_CHANGE_SEEDS}; see docs/your-code/coverage.md)`,
       ),
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),

@@ -29,6 +29,8 @@ export interface CodePoint {
   /** The path from the working directory, if reports name the file otherwise, as they do for a Go library. */
   readonly path?: string;
   readonly line: number;
+  /** The last line of its code. Absent for a program's point. */
+  readonly lastLine?: number;
   /** The start of the source text on one line, or the name of a function. A `catch` has its function's name. */
   readonly text: string;
   /** The innermost function that contains the point. A function names itself, and so does a point outside all. */

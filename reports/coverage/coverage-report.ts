@@ -64,6 +64,16 @@ export function coverageReport(summary: CoverageSummary, length: 'short' | 'full
   ];
 }
 
+/** Lists all of these points below the names of their files. */
+export function missedLines(points: readonly ListedPoint[], paint: Paint): string[] {
+  return listLines(
+    points,
+    ({ kind, text }) => [LABELS[kind], truncate(text, TERMINAL_WIDTH - 31)],
+    true,
+    paint,
+  );
+}
+
 /** Formats the paths of the written files. */
 export function coverageFileLines({ report, lcov }: CoverageFiles, paint: Paint): string[] {
   const rows = [

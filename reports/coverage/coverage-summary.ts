@@ -48,8 +48,8 @@ export interface CoverageSummary extends CoverageTotals {
   readonly unmeasuredPackages?: readonly string[];
 }
 
-/** Summarises the coverage of some runs. */
-export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
+/** Summarises the coverage of some runs. With `among`, it lists only what these points need to be reached. */
+export function coverageSummary(coverage: CodeCoverage, among?: ReadonlySet<number>): CoverageSummary {
   const { counted, excluded } = countedPoints(coverage);
   const all = [...counted.values()];
   const listed = (groups: ReadonlyMap<number, readonly CountedPoint[]>): ListedPoint[] =>
@@ -66,7 +66,7 @@ export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
     const outer = point.within === undefined ? undefined : counted.get(point.within);
     return outer?.runs === 0 ? outermost(outer) : point.index;
   };
-  const missed = all.filter(({ runs }) => runs === 0);
+  const missed = all.filter(({ runs, index }) => runs === 0 && among?.has(index) !== false);
   const unparsed = coverage.points
     .filter(({ kind, isPackage }) => kind === 'unparsed' && isPackage !== true)
     .map(({ file, text }) => ({ file, reason: text }));

@@ -115,6 +115,14 @@ export interface ComparisonRequest extends RunOptions {
   readonly page: boolean;
 }
 
+/** A request to test a change of the code, with stored scenarios and these seeds. */
+export interface ChangeRequest extends RunOptions {
+  /** The commit to compare the working tree with. Null: the uncommitted work, or else the last commit. */
+  readonly ref: string | null;
+  readonly from: number;
+  readonly to: number;
+}
+
 /** Identifies one gate among the tests of a project. */
 export interface GateIdentity {
   /** The test's file, suites and name, such as `ring.test.ts > has one token`. */

@@ -35,6 +35,8 @@ export const DEFAULT_SYSTEM = {
   form,
   properties: form.propertiesOf(form.plainest),
   catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
+  /** The folders with further scenarios, in a checkout. */
+  storedFolders: ['kept', 'regressions', 'false-alarms'].map((name) => `${scenarios}/${name}`),
   fallback: FALLBACK_SCENARIO,
   obstacleToDefault,
   /** For `--upgrade-from`: the system with an earlier commit's controllers, and a scenario that starts with them. */

@@ -221,6 +221,7 @@ class Instrumenter {
       kind,
       file: this.file,
       line: this.lines.lineOf(start),
+      lastLine: this.lines.lineOf(end),
       text: text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT - 1)}…` : text,
       owner: kind === 'function' || scope === null ? index : scope.owner,
       ...(scope !== null && { within: scope.within }),

@@ -39,6 +39,9 @@ export interface KeptFailure {
 const CHECKOUT_FOLDER = 'scenarios/kept';
 const PROJECT_FOLDER = 'lockstep/regressions';
 
+/** The folder beside the module of a user's system in which `--keep` stores its scenarios. */
+export const KEPT_BESIDE_SYSTEM = 'regressions';
+
 const MAX_NAME_LENGTH = 60;
 
 /** The number of nearby runs of a kept test without an origin, unless its failure is too rare for so few. */
@@ -64,7 +67,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   const folder =
     system === null
       ? builtInFolder
-      : relativePath(directory, resolve(directory, dirname(system.path), 'regressions'));
+      : relativePath(directory, resolve(directory, dirname(system.path), KEPT_BESIDE_SYSTEM));
   const keptText =
     system === null
       ? text

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix } from 'node:path';
 import { relativePath } from '../../reports/paths.ts';
 import type { EarlierRelease } from '../../platform/programs/loadable-process.ts';
 import { missing } from '../../sim/primitives/values/missing.ts';
+import { cacheFolder } from '../files/cache-folder.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestIn } from '../../reports/package-manager.ts';
@@ -118,8 +118,7 @@ export class Release implements EarlierRelease {
    */
   private async cached(project: string | null): Promise<string> {
     const { environment, progress } = this.host;
-    const { XDG_CACHE_HOME: given = '' } = environment;
-    const cache = join(isAbsolute(given) ? given : join(homedir(), '.cache'), 'lockstep', 'releases');
+    const cache = cacheFolder('releases', environment);
     const part = project === null ? 'files' : createHash('sha256').update(project).digest('hex').slice(0, 8);
     const folder = join(cache, `${this.commit.id.slice(0, 16)}-${part}`);
     if (existsSync(folder)) return realpathSync(folder);

@@ -1,8 +1,8 @@
-import { execFile } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { missing } from '../../sim/primitives/values/missing.ts';
 import { CommandError } from '../host/command-error.ts';
+import { git } from '../host/git.ts';
 import type { Host } from '../host/host.ts';
 
 /** A file of a commit. */
@@ -32,7 +32,7 @@ const EXECUTABLE = '100755';
  */
 export async function commitOf(ref: string, folder: string, env: Environment): Promise<Commit> {
   const gitText = async (...args: string[]): Promise<string> =>
-    (await git(args, folder, env)).toString().replace(/\n$/, '');
+    (await git(args, folder, env, upgradeError)).toString().replace(/\n$/, '');
   const top = await gitText('rev-parse', '--show-toplevel');
   const id = await gitText('rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`).catch(async () => {
     const message =
@@ -63,7 +63,7 @@ export async function contentsOf(
   env: Environment,
 ): Promise<readonly Buffer[]> {
   const wanted = paths.map((path) => `${files.get(path)?.object ?? ''}\n`).join('');
-  const all = await git(['cat-file', '--batch'], top, env, wanted);
+  const all = await git(['cat-file', '--batch'], top, env, upgradeError, wanted);
   let at = 0;
   return paths.map((path) => {
     const start = all.indexOf('\n', at) + 1;
@@ -91,26 +91,4 @@ export async function extract(commit: Commit, folder: string, env: Environment):
 /** Returns the error for a release that cannot be obtained. */
 export function upgradeError(message: string, notes: readonly string[] = []): CommandError {
   return new CommandError('system', `--upgrade-from: ${message}`, { notes });
-}
-
-function git(args: readonly string[], cwd: string, env: Environment, input = ''): Promise<Buffer> {
-  return new Promise((resolve, reject) => {
-    const options = { cwd, env, encoding: 'buffer', maxBuffer: Infinity } as const;
-    const { stdin } = execFile('git', args, options, (error, stdout, stderr) => {
-      if (error === null) return resolve(stdout);
-      const [firstLine = ''] = stderr
-        .toString()
-        .replace(/^fatal: /, '')
-        .split('\n', 1);
-      reject(
-        upgradeError(
-          error.code === 'ENOENT'
-            ? 'it needs git, which is not in PATH'
-            : `git reports for ${cwd}: ${firstLine}`,
-        ),
-      );
-    });
-    // A git process that fails does not read its input.
-    stdin?.on('error', () => undefined).end(input);
-  });
 }

@@ -5,6 +5,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/begun-then-refused.yaml --seed 2 --mutant begun-wish-refused
 name: begun-then-refused
 summary: a learner that is being promoted goes silent and is evicted, and the promotion is refused as if it had changed nothing
+seed: 2
 system: controllers
 cluster: { nodes: 3, spares: 1, config: { eviction: { after: 5s } } }
 network: { order: fifo }

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/blank-asks-first.yaml --seed 18 --mutant join-request-names-no-disk
 name: blank-asks-first
 summary: a member loses its disk, and the next leader first hears from the node when it asks to join
+seed: 18
 system: controllers
 cluster:
   nodes: 5

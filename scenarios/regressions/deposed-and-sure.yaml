@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/deposed-and-sure.yaml --seed 17 --mutant deposed-leader-knows-best
 name: deposed-and-sure
 summary: an isolated leader answers that it already leads, while another node does
+seed: 17
 system: controllers
 cluster:
   {

@@ -5,6 +5,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/echo-of-another-term.yaml --seed 2 --mutant refusal-echoes-round
 name: echo-of-another-term
 summary: an append of ctrl1 arrives two terms later, when ctrl1 leads again, and its refusal confirms a read
+seed: 2
 cluster: { nodes: 3 }
 network: { latency: 5ms }
 workload: { clients: 1, rate: 0/s }

@@ -8,6 +8,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/figure-8.yaml --seed 2 --mutant commit-old-term
 name: figure-8
 summary: a leader commits an entry of an earlier term, and the next one lacks it
+seed: 2
 cluster:
   nodes: 3
   config:

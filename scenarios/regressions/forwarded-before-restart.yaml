@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/forwarded-before-restart.yaml --seed 80 --mutant forward-tags-restart
 name: forwarded-before-restart
 summary: a follower restarts again and again while the leader's responses to its forwarded requests are under way
+seed: 80
 system: controllers
 cluster: { nodes: 3 }
 network: { latency: 10ms..600ms, clientLatency: 1ms }

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/heartbeat-overtaken.yaml --seed 9 --mutant heartbeat-undoes-answer
 name: heartbeat-overtaken
 summary: a controller that asks its leader for a peer's status gets the answer first, and an older heartbeat after it
+seed: 9
 system: controllers
 cluster: { nodes: 5 }
 network: { latency: 50ms..200ms }

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/late-join-request.yaml --seed 12 --mutant late-join-shares-success
 name: late-join-request
 summary: a bound newcomer is wiped and initialized, and a new request meets its unfinished join
+seed: 12
 system: controllers
 cluster:
   nodes: 3

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/leader-unknown-to-one.yaml --seed 5 --mutant lost-snapshot-awaited
 name: leader-unknown-to-one
 summary: a controller returns that does not know yet that its leader has joined
+seed: 5
 system: controllers
 cluster:
   nodes: 3

@@ -3,6 +3,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/leaders-replaced.yaml --seed 2 --mutant leaving-leader-abdicates
 name: leaders-replaced
 summary: a leader holds a lease nearly throughout while every member is replaced
+seed: 2
 system: controllers
 cluster: { nodes: 3, spares: 3 }
 network: { latency: 10ms }

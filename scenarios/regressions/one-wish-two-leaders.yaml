@@ -5,6 +5,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/one-wish-two-leaders.yaml --seed 2 --mutant later-leader-speaks-for-earlier
 name: one-wish-two-leaders
 summary: a leader steps down while it promotes a learner; the next leader evicts the learner and refuses the request
+seed: 2
 system: controllers
 cluster:
   {

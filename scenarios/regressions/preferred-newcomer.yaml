@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/preferred-newcomer.yaml --seed 3 --mutant preferred-overlooks-newcomers
 name: preferred-newcomer
 summary: a preferred controller loses its disk, is removed, and joins again while another one leads
+seed: 3
 system: controllers
 cluster: { nodes: 3, preferredLeaders: 1 }
 network: { latency: 5ms..20ms }

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/quick-ones-alone.yaml --seed 4 --mutant quick-delays-alone
 name: quick-ones-alone
 summary: messages take 0.5 s to 1.5 s, and the average delay counts only the faster ones
+seed: 4
 system: controllers
 cluster: { nodes: 3 }
 network: { latency: 500ms..1.5s }

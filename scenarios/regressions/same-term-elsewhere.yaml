@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/same-term-elsewhere.yaml --seed 2 --mutant ask-of-any-cluster-served
 name: same-term-elsewhere
 summary: a wiped leader bootstraps a cluster, and gets a request that was meant for it in its former one
+seed: 2
 system: controllers
 cluster: { nodes: 3, spares: 1, config: { raft: { heartbeatTimeout: 3s } } }
 network: { latency: 10ms }

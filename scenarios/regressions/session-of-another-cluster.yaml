@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/session-of-another-cluster.yaml --seed 2 --mutant session-valid-everywhere
 name: session-of-another-cluster
 summary: clients with sessions of one cluster turn to another, which has given the same ids to others
+seed: 2
 system: controllers
 cluster: { nodes: 1, spares: 1 }
 network: { latency: 10ms }

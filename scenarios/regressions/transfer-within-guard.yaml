@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/transfer-within-guard.yaml --seed 2 --mutant guarded-candidate-stops
 name: transfer-within-guard
 summary: the election of a transfer times out before the vote guard of its candidate has ended
+seed: 2
 system: controllers
 cluster: { nodes: 3, config: { raft: { heartbeatTimeout: 3s, electionTimeout: 1s } } }
 network: { latency: 100ms }

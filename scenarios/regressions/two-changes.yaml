@@ -8,6 +8,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/two-changes.yaml --seed 28 --mutant single-change-without-own-term-commit
 name: two-changes
 summary: leaders of different terms change the membership at the same time
+seed: 28
 cluster:
   nodes: 4
   config:

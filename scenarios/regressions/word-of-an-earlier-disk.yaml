@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/word-of-an-earlier-disk.yaml --seed 8 --mutant word-outlives-its-disk
 name: word-of-an-earlier-disk
 summary: while a follower is cut off, its leader is removed, wiped and joined again
+seed: 8
 system: controllers
 cluster:
   nodes: 4

@@ -4,6 +4,7 @@
 # npm run sim -- --scenario ./scenarios/regressions/word-out-of-reach.yaml --seed 5 --mutant word-outlives-late-heartbeat
 name: word-out-of-reach
 summary: heartbeats overtake each other, and arrive later than controllers wait for them
+seed: 5
 system: controllers
 cluster:
   {

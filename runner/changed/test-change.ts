@@ -1,0 +1,126 @@
+import { PointTally, coverageSummary } from '../../reports/index.ts';
+import type { ChangeSummary, Seed } from '../../reports/index.ts';
+import { openSystemOf } from '../backend/expect-mutants.ts';
+import type { ChangeRequest, RunOptions } from '../backend/run-request.ts';
+import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
+import { pointsToMeasure } from '../coverage/coverage-result.ts';
+import { ProtectedFiles } from '../files/inputs.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import type { Interrupt } from '../host/interrupt.ts';
+import { execute } from '../run/execute.ts';
+import { rerunOptions } from '../run/rerun-options.ts';
+import { candidateRuns } from './candidate-runs.ts';
+import type { CandidateRun } from './candidate-runs.ts';
+import { changeSince } from './changed-lines.ts';
+import { changedPoints, functionKey, pointKeys } from './changed-points.ts';
+import { ReachMap } from './reach-map.ts';
+
+/** A run that has failed, with the options that repeat it. */
+export interface FailedRun {
+  readonly options: RunOptions;
+  readonly seed: Seed;
+  /** The number of runs that had passed. */
+  readonly passed: number;
+}
+
+/** A stored scenario usually names only the property that it once violated. */
+const ALL_PROPERTIES = { key: 'properties', value: 'all' };
+
+/**
+ * Tests a change of the code with the runs that reach its functions, until one fails. While a changed branch is not reached,
+ * all other runs follow, because they may reach it now.
+ *
+ * @throws {CommandError} if the change or the system cannot be read, or Ctrl-C ends the runs
+ */
+export async function testChange(
+  request: ChangeRequest,
+  host: Host,
+  builtIn: SimulationBackend,
+  { yieldNow }: Interrupt,
+): Promise<ChangeSummary | FailedRun> {
+  const start = host.clock();
+  const change = await changeSince(request.ref, host);
+  const { backend } = await openSystemOf(request, host, builtIn);
+  const main = backend.open(request.scenario, request);
+  const points = pointsToMeasure(request, main) ?? [];
+  const changed = changedPoints(points, change, host.directory);
+  const functions = new Set(
+    points.flatMap((point, index) => (changed.has(index) ? [functionKey(points, point)] : [])),
+  );
+  const map = new ReachMap(request.scenario, host);
+  const candidates =
+    change.lines.size === 0 ? [] : candidateRuns(request, backend, backend === builtIn, host.directory);
+  const { reaching, others } = map.order(candidates, [...functions]);
+  const keys = pointKeys(points);
+  const tally = new PointTally(points);
+  const missed = (): ChangeSummary['missed'] => coverageSummary(tally, changed).missed;
+  const counts = { stored: 0, seeds: 0, unfit: 0 };
+
+  /** Returns null for a stored scenario that the options do not fit, such as a setting of controllers without any. */
+  async function open({ seed }: CandidateRun, options: RunOptions): Promise<OpenScenario | null> {
+    if (seed !== undefined) return main;
+    const own = await openSystemOf(options, host, builtIn);
+    try {
+      const scenario = own.backend.open(options.scenario, options);
+      // A folder can hold the scenarios of several systems.
+      return scenario.codePoints?.length === points.length ? scenario : null;
+    } catch (error) {
+      if (error instanceof CommandError && error.kind === 'usage') return null;
+      throw error;
+    }
+  }
+
+  const meter = host.progress.work({ total: candidates.length, forMs: null, what: 'runs', atMost: true });
+  try {
+    for (const [done, candidate] of [...reaching, ...others].entries()) {
+      // A change outside all functions, such as that of a constant, can affect any run.
+      if (done >= reaching.length && changed.size > 0 && missed().length === 0) break;
+      meter.update({ done, failures: 0, elapsedMs: host.clock() - start });
+      const options = optionsOf(candidate, request);
+      const scenario = await open(candidate, options);
+      if (scenario === null) {
+        counts.unfit += 1;
+        continue;
+      }
+      const seed = candidate.seed ?? scenario.seeds?.[0] ?? 1;
+      const { report, reached } = await execute(() => scenario.prepare(seed, done > 0), {
+        host,
+        scenario: scenario.name,
+        seed,
+        rerun: rerunOptions(options),
+        inputs: new ProtectedFiles([], host.directory),
+        out: request.out,
+        trace: false,
+        watched: false,
+        yieldNow,
+        wantsFiles: () => false,
+      });
+      if (report.result.violation !== null) return { options, seed, passed: counts.stored + counts.seeds };
+      counts[candidate.seed === undefined ? 'stored' : 'seeds'] += 1;
+      if (reached === undefined) continue;
+      tally.add(reached);
+      map.record(
+        candidate.name,
+        report.result.events,
+        reached.byNodes.flatMap((index) => keys[index] ?? []),
+      );
+    }
+  } finally {
+    meter.end();
+    if (counts.stored + counts.seeds > 0) map.save();
+  }
+  return {
+    change: change.name,
+    files: change.lines.size,
+    functions: functions.size,
+    runs: { ...counts, omitted: candidates.length - counts.stored - counts.seeds - counts.unfit },
+    missed: missed(),
+    realMs: host.clock() - start,
+  };
+}
+
+function optionsOf({ scenario, seed }: CandidateRun, request: ChangeRequest): RunOptions {
+  if (seed !== undefined) return request;
+  return { ...request, scenario, keys: [ALL_PROPERTIES, ...(request.keys ?? [])] };
+}
