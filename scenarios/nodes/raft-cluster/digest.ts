@@ -174,6 +174,11 @@ export function digestOf(payload: Payload): number {
   }
 }
 
+/** Returns a digest that assumes nothing about a payload's fields, for those of another version. */
+export function digestOfAnyVersion(payload: Payload): number {
+  return mixValue(39, payload);
+}
+
 /**
  * Returns the digest of a membership payload. Gossip is frequent, and has a fast path; all other kinds are
  * rare.

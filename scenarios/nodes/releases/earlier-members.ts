@@ -1,6 +1,7 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Disk, NodeSpec, Outbox, Process, System } from '../../../sim/index.ts';
 import { missing } from '../../../sim/primitives/values/missing.ts';
+import { digestOfAnyVersion } from '../raft-cluster/digest.ts';
 import { stateParts } from '../raft-cluster/state-parts.ts';
 import type { ClusterLayout } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
@@ -47,6 +48,8 @@ export function withEarlierMembers(
   return {
     ...cluster,
     nodes,
+    messageKinds: [...cluster.messageKinds, 'unknown to the current version'],
+    digestOf: digestOfAnyVersion,
     // Nothing says which parts an earlier version's state has.
     stateParts: {
       ...stateParts,
