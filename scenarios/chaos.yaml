@@ -42,7 +42,7 @@ chaos:
     backPressure: 20%
     fewSessions: 10%
     perNode: 15%
-    smallLimits: 15%
+    otherSettings: 100%
     discovery: 35%
     balancer: 22%
     checkTimeout: 85%

@@ -60,7 +60,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       repeatableOption('--objective <NAME=LIMIT>', 'an objective, such as failoverMs.max=10s or outage=5s'),
       new Option(
         '--properties <ID,ID>',
-        'check only these ids or tiers; not ID excludes one (see list properties)',
+        'check only these ids or tiers, or all; not ID excludes one (see list properties)',
       ),
       new Option(
         '--upgrade-from <REF>',

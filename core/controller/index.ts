@@ -57,3 +57,5 @@ export { clusterEventJson, listMembers, memberListJson } from './viewing/index.t
 export type { ClusterEvent, ClusterEventType, ListedMember } from './viewing/index.ts';
 export { apiErrorJson, noLeaderError } from './api-error.ts';
 export { parseAddress } from './discovery/index.ts';
+export { NOT_ADVERTISED, advertisementOf, reasonToHandOver } from './advertisement.ts';
+export type { Advertisement } from './advertisement.ts';

@@ -2,7 +2,7 @@ import { listedMembers } from './known-configuration.ts';
 import type { ListedController } from './message.ts';
 import type { ControllerState } from './state.ts';
 import { isOnline, isOnlineLocally } from './status/status.ts';
-import { isPreferred } from './viewing/index.ts';
+import { advertisedBy } from './viewing/index.ts';
 
 /**
  * Returns this controller's response to `list controllers`: the members that it knows, each with its local
@@ -14,11 +14,13 @@ export function listControllers(state: ControllerState): readonly ListedControll
   const records = raft.replica.machine.status;
   return listedMembers(state).map(({ id, incarnation, suffrage }) => {
     const record = records[id];
+    const advertised = advertisedBy(id, state);
     return {
       id,
       incarnation,
       suffrage,
-      isPreferredLeader: isPreferred(id, state),
+      advertised,
+      isPreferredLeader: advertised.preferred,
       isVoter: suffrage === 'voter',
       isLeader: raft.leader === id,
       isSelf: self === id,

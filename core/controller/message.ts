@@ -1,3 +1,4 @@
+import type { Advertisement, HandoverReason } from './advertisement.ts';
 import type { RaftMessage, RaftNote, RaftRequest, RaftResponse, Suffrage } from '../raft/index.ts';
 import type { ClientRequest, ClientResponse } from './client-request.ts';
 import type { MembershipMessage, MembershipRequest } from './membership/membership-state.ts';
@@ -75,6 +76,8 @@ export interface ListedController {
   readonly incarnation: number;
   /** Unlike `isVoter`, this tells a learner from a staging member, which votes once it has caught up. */
   readonly suffrage: Suffrage;
+  /** What the controller has last said about itself. */
+  readonly advertised: Advertisement;
   readonly isPreferredLeader: boolean;
   readonly isVoter: boolean;
   readonly isLeader: boolean;
@@ -109,8 +112,8 @@ export type MembershipNote =
       readonly incarnation: number;
       readonly silentFor: Micros;
     }
-  /** At the leader: leadership is being transferred to a preferred controller. */
-  | { readonly kind: 'preferred-handover'; readonly to: NodeId };
+  /** At the leader: leadership is being transferred without an operator's request. */
+  | { readonly kind: 'preferred-handover'; readonly to: NodeId; readonly reason: HandoverReason };
 
 /** Events that a controller logs. */
 export type ControllerNote =

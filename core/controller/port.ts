@@ -1,4 +1,5 @@
 import type { Micros, NodeId, Outbox } from '../process/process.ts';
+import type { HandoverReason } from './advertisement.ts';
 import { configurationAt, hasVoter, initialDurable } from '../raft/index.ts';
 import type {
   Durable,
@@ -295,8 +296,8 @@ export class Port
     this.requestChange('eviction', 0, { kind: 'remove', id });
   }
 
-  handOver(to: NodeId): void {
-    this.out.note({ kind: 'preferred-handover', to });
+  handOver(to: NodeId, reason: HandoverReason): void {
+    this.out.note({ kind: 'preferred-handover', to, reason });
     this.requestTransfer('preference', 0, to);
   }
 

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import escapeRegExp from 'escape-string-regexp';
 
@@ -57,8 +57,19 @@ export function mutatedSources(id) {
   try {
     return patched(JSON.parse(readFileSync(join(ROOT, description), 'utf8')).patches);
   } catch (error) {
-    throw new InvalidMutantError(`the mutant ${id} does not apply: ${/** @type {Error} */ (error).message}`);
+    throw new InvalidMutantError(
+      `the mutant ${id} does not apply: ${/** @type {Error} */ (error).message}\n${renewalOf(description)}`,
+    );
   }
+}
+
+/**
+ * Returns the advice for a known bug whose code has changed.
+ *
+ * @param {string} description the path of its file
+ */
+export function renewalOf(description) {
+  return `In ${description}, set "find" to a text that the changed file has once, and "replace" to the same bug there. Then check that seeds still find it: npm run sim -- mutants --only ${basename(description, '.json')}`;
 }
 
 /**

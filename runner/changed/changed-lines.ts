@@ -41,7 +41,8 @@ const BLANK_OR_COMMENT = /^\s*(?:\/\/|\/\*|\*(?:\s|\/|$)|$)/;
  */
 export async function changeSince(
   ref: string | null,
-  { directory, environment }: Pick<Host, 'directory' | 'environment'>,
+  directory: string,
+  environment: Host['environment'],
 ): Promise<Change> {
   const text = async (...args: string[]): Promise<string> =>
     (

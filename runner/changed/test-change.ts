@@ -1,5 +1,8 @@
+import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { PointTally, coverageSummary } from '../../reports/index.ts';
 import type { ChangeSummary, Seed } from '../../reports/index.ts';
+import { isExclusion } from '../../sim/checks/property/property-selection.ts';
 import { openSystemOf } from '../backend/expect-mutants.ts';
 import type { ChangeRequest, RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
@@ -10,6 +13,7 @@ import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { execute } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
+import { ALL_PROPERTIES } from '../system/checked-properties.ts';
 import { candidateRuns } from './candidate-runs.ts';
 import type { CandidateRun } from './candidate-runs.ts';
 import { changeSince } from './changed-lines.ts';
@@ -24,8 +28,10 @@ export interface FailedRun {
   readonly passed: number;
 }
 
-/** A stored scenario usually names only the property that it once violated. */
-const ALL_PROPERTIES = { key: 'properties', value: 'all' };
+interface OpenRun {
+  readonly scenario: OpenScenario;
+  readonly options: RunOptions;
+}
 
 /**
  * Tests a change of the code with the runs that reach its functions, until one fails. While a changed branch is not reached,
@@ -40,8 +46,12 @@ export async function testChange(
   { yieldNow }: Interrupt,
 ): Promise<ChangeSummary | FailedRun> {
   const start = host.clock();
-  const change = await changeSince(request.ref, host);
   const { backend } = await openSystemOf(request, host, builtIn);
+  const change = await changeSince(
+    request.ref,
+    resolve(host.directory, dirname(request.scenario)),
+    host.environment,
+  );
   const main = backend.open(request.scenario, request);
   const points = pointsToMeasure(request, main) ?? [];
   const changed = changedPoints(points, change, host.directory);
@@ -57,16 +67,22 @@ export async function testChange(
   const missed = (): ChangeSummary['missed'] => coverageSummary(tally, changed).missed;
   const counts = { stored: 0, seeds: 0, unfit: 0 };
 
-  /** Returns null for a stored scenario that the options do not fit, such as a setting of controllers without any. */
-  async function open({ seed }: CandidateRun, options: RunOptions): Promise<OpenScenario | null> {
-    if (seed !== undefined) return main;
-    const own = await openSystemOf(options, host, builtIn);
+  /** Returns null for a stored scenario of another system, or one that the options do not fit. */
+  async function open({ scenario: path, seed }: CandidateRun): Promise<OpenRun | null> {
+    if (seed !== undefined) return { scenario: main, options: request };
+    const { backend: own } = await openSystemOf({ ...request, scenario: path }, host, builtIn);
+    // An upgrade of the cluster has the only properties that apply to its old code.
+    const isUpgrade = backend === builtIn && own !== builtIn;
+    const options = { ...request, scenario: path, ...(!isUpgrade && { properties: widened(request) }) };
     try {
-      const scenario = own.backend.open(options.scenario, options);
+      const scenario = own.open(path, options);
       // A folder can hold the scenarios of several systems.
-      return scenario.codePoints?.length === points.length ? scenario : null;
+      return scenario.codePoints === points || isDeepStrictEqual(scenario.codePoints, points)
+        ? { scenario, options }
+        : null;
     } catch (error) {
-      if (error instanceof CommandError && error.kind === 'usage') return null;
+      const hasOptions = request.keys !== undefined || request.properties !== null;
+      if (hasOptions && error instanceof CommandError && error.kind === 'usage') return null;
       throw error;
     }
   }
@@ -77,12 +93,12 @@ export async function testChange(
       // A change outside all functions, such as that of a constant, can affect any run.
       if (done >= reaching.length && changed.size > 0 && missed().length === 0) break;
       meter.update({ done, failures: 0, elapsedMs: host.clock() - start });
-      const options = optionsOf(candidate, request);
-      const scenario = await open(candidate, options);
-      if (scenario === null) {
+      const opened = await open(candidate);
+      if (opened === null) {
         counts.unfit += 1;
         continue;
       }
+      const { scenario, options } = opened;
       const seed = candidate.seed ?? scenario.seeds?.[0] ?? 1;
       const { report, reached } = await execute(() => scenario.prepare(seed, done > 0), {
         host,
@@ -120,7 +136,7 @@ export async function testChange(
   };
 }
 
-function optionsOf({ scenario, seed }: CandidateRun, request: ChangeRequest): RunOptions {
-  if (seed !== undefined) return request;
-  return { ...request, scenario, keys: [ALL_PROPERTIES, ...(request.keys ?? [])] };
+/** Returns the properties for a stored scenario, which itself usually names only the one that it once violated. */
+function widened({ properties }: ChangeRequest): readonly string[] {
+  return properties?.every(isExclusion) === false ? properties : [ALL_PROPERTIES, ...(properties ?? [])];
 }

@@ -8,6 +8,9 @@ import {
   withCurrentIds,
 } from '../../sim/checks/property/property-selection.ts';
 
+/** The group of `--properties` that has those which the scenario names, and all that need not be named. */
+export const ALL_PROPERTIES = 'all';
+
 /** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
 export function selectedOf(
   all: readonly PropertyInfo[],
@@ -53,15 +56,16 @@ export function propertyChoice(
   const items = withCurrentIds(given, all);
   const ids = all.map(({ id }) => id);
   const implied = all.filter(isUsual);
-  const membersOf = (name: string): readonly string[] =>
-    ids.includes(name)
-      ? []
-      : implied.filter((info) => form.groupsOf?.(info).includes(name)).map(({ id }) => id);
+  const { properties = 'all' } = scenario;
+  const usual = properties === 'all' ? implied.map(({ id }) => id) : properties;
+  const membersOf = (name: string): readonly string[] => {
+    if (ids.includes(name)) return [];
+    if (name === ALL_PROPERTIES) return [...new Set([...implied.map(({ id }) => id), ...usual])];
+    return implied.filter((info) => form.groupsOf?.(info).includes(name)).map(({ id }) => id);
+  };
   const isGroup = (name: string): boolean => membersOf(name).length > 0;
   const required = items.filter((item) => !isExclusion(item) && !isGroup(item));
   const isFilter = required.length < items.length;
-  const { properties = 'all' } = scenario;
-  const usual = properties === 'all' ? implied.map(({ id }) => id) : properties;
   const kept = items.every(isExclusion) ? usual : all.filter(isObjective).map(({ id }) => id);
   return {
     names: items.map(nameIn).filter((name) => !isGroup(name)),

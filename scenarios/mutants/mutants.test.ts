@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'oxc-transform';
 import { describe, expect, it } from 'vitest';
+import { renewalOf } from '../../dev/bundle/mutate.mjs';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
@@ -83,12 +84,12 @@ describe('the known bugs', () => {
 
   it.each([...mutants, ...CORRECT_CHANGES.map((mutant) => ({ name: `correct/${mutant.id}.json`, mutant }))])(
     '$name applies to the current sources, and uses only names that exist',
-    async ({ mutant }) => {
+    async ({ name, mutant }) => {
       const texts = new Map<string, string>();
       for (const { file, find, replace } of mutant.patches) {
         expect(file).toMatch(/^(?:core|sim\/world|scenarios\/nodes\/balancer)\/.*\.ts$/);
         const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
-        expect(text.split(find)).toHaveLength(2);
+        expect(text.split(find).length - 1, renewalOf(`scenarios/mutants/${name}`)).toBe(1);
         texts.set(
           file,
           text.replace(find, () => replace),

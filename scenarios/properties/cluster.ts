@@ -97,7 +97,8 @@ export interface ClusterContext {
   readonly acceptance?: {
     /** The true time at which the phase begins. */
     readonly from: Micros;
-    readonly hasPreferredLeader: boolean;
+    /** Whether some leader would hand over without a request. */
+    readonly handsOver: boolean;
   };
   /** The settings of the load balancer in front of the members. Unset if there is none. */
   readonly balancer?: BalancerSettings;

@@ -1,3 +1,4 @@
+import { advertisementOf, reasonToHandOver } from '../../core/controller/index.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { BUILT_IN, objectiveFamily, worldFidelity } from '../../sim/index.ts';
 import type { PropertyFamily, RunSpec, System } from '../../sim/index.ts';
@@ -9,7 +10,7 @@ import { withLostMajority } from '../properties/lost-majority.ts';
 import { clientTerms } from '../nodes/raft-cluster/client-terms.ts';
 import { outsidersIn } from '../nodes/raft-cluster/outsiders.ts';
 import { plannedLearners } from '../nodes/raft-cluster/planned-learners.ts';
-import { raftCluster } from '../nodes/raft-cluster/system.ts';
+import { raftCluster, settingsOfNode } from '../nodes/raft-cluster/system.ts';
 import type { ClusterLayout, ClusterRequest } from '../nodes/raft-cluster/system.ts';
 import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { slowestNetwork } from '../input/regions/regions.ts';
@@ -56,16 +57,15 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
   };
 }
 
-function acceptanceOf({
-  acceptance,
-  span,
-  controller,
-  perNode = [],
-}: GeneratedRun): ClusterContext['acceptance'] {
+function acceptanceOf(generated: GeneratedRun): ClusterContext['acceptance'] {
+  const { acceptance, span, controller, voters, spares } = generated;
   if (acceptance === undefined || controller === undefined) return undefined;
-  const hasPreferredLeader =
-    controller.preferredLeaders > 0 || perNode.some(({ preferredLeader }) => preferredLeader === true);
-  return { from: span.chaos + span.recovery, hasPreferredLeader };
+  const layout = layoutOf(generated);
+  const all = Array.from({ length: voters + spares }, (_, id) =>
+    advertisementOf(settingsOfNode(layout, controller, id)),
+  );
+  const handsOver = all.some((leader) => all.some((voter) => reasonToHandOver(leader, voter) !== null));
+  return { from: span.chaos + span.recovery, handsOver };
 }
 
 const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { advertisementOf, reasonToHandOver } from '../advertisement.ts';
 import { committedConfiguration, holdsLease, isLeader, isMember } from '../../raft/index.ts';
 import type { Member, RaftState } from '../../raft/index.ts';
 import { addressText, blankContacts, contactsOf, parseAddress, seesCluster } from '../discovery/index.ts';
@@ -170,22 +171,19 @@ export function preferredContext(controller: ControllerContext): PreferredContex
   const { raft, status, settings, now } = controller;
   const { role } = raft;
   const { self } = raft.fixed;
+  const own = advertisementOf(settings);
   const voters: PreferredCandidate[] = [];
   for (const { id, incarnation, suffrage } of raft.configuration.members) {
     const peer = status.peers[id];
     if (suffrage !== 'voter' || id === self || peer?.incarnation !== incarnation) continue;
+    const reason = reasonToHandOver(own, peer.advertised);
+    if (reason === null) continue;
     const match = role.kind === 'leader' ? (role.progress[id]?.match ?? -1) : -1;
     // Under load only the fastest follower ever holds all entries; Raft sends the rest before it transfers leadership.
     const isCaughtUp = match + Math.max(MAX_CAUGHT_UP_LAG, settings.raft.maxAppendEntries) >= raft.commit;
-    voters.push({ id, isPreferred: peer.isPreferred, isOnline: peer.online, isCaughtUp });
+    voters.push({ id, reason, isOnline: peer.online, isCaughtUp });
   }
-  return {
-    now,
-    self,
-    isPreferred: settings.preferredLeader,
-    holdsLease: holdsLease(raft, now),
-    voters,
-  };
+  return { now, holdsLease: holdsLease(raft, now), voters };
 }
 
 /** Whether this node is the leader and holds a lease. */

@@ -368,10 +368,9 @@ export function checkPreference(
   if (raft.role.kind !== 'leader' && state.preference.candidate < 0) return state;
   const context = preferredContext(controller);
   const preference = preferredDue(state.preference, settings.preference, context, port);
-  const waits = preference.candidate < 0 && context.holdsLease && !context.isPreferred;
+  const waits = preference.candidate < 0 && context.holdsLease;
   // The leader must poll, because no event reports that a peer has caught up.
-  if (waits && context.voters.some(({ isPreferred }) => isPreferred))
-    port.preferredAfter(PREFERENCE_POLL_INTERVAL);
+  if (waits && context.voters.length > 0) port.preferredAfter(PREFERENCE_POLL_INTERVAL);
   return preference === state.preference ? state : withParts(state, { preference });
 }
 

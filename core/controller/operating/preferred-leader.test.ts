@@ -10,11 +10,9 @@ const settings = { preferredLeaderDelay: 10 * second };
 class Leader {
   now = 0;
   holdsLease = true;
-  isPreferred = false;
   voters: PreferredCandidate[] = [
-    { id: 0, isPreferred: false, isOnline: true, isCaughtUp: true },
-    { id: 1, isPreferred: true, isOnline: true, isCaughtUp: true },
-    { id: 2, isPreferred: true, isOnline: true, isCaughtUp: true },
+    { id: 1, reason: 'preferred', isOnline: true, isCaughtUp: true },
+    { id: 2, reason: 'preferred', isOnline: true, isCaughtUp: true },
   ];
   readonly handedOver: { readonly to: number; readonly at: number }[] = [];
   private state: PreferredState = NO_PREFERENCE;
@@ -22,11 +20,11 @@ class Leader {
 
   look(): void {
     this.wakeAt = Infinity;
-    const { now, holdsLease, isPreferred, voters } = this;
+    const { now, holdsLease, voters } = this;
     this.state = preferredDue(
       this.state,
       settings,
-      { now, self: 0, holdsLease, isPreferred, voters },
+      { now, holdsLease, voters },
       {
         handOver: (to) => this.handedOver.push({ to, at: now }),
         preferredAfter: (delay) => (this.wakeAt = now + delay),
@@ -61,7 +59,7 @@ describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
 
   it('must have been online and caught up for the whole delay', () => {
     const leader = new Leader();
-    leader.set(2, { isPreferred: false });
+    leader.set(2, { isOnline: false });
     leader.advance(9 * second);
     leader.set(1, { isCaughtUp: false });
     leader.advance(5 * second);
@@ -75,12 +73,8 @@ describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
     expect(leader.handedOver).toHaveLength(1);
   });
 
-  it('never gives leadership away, and does not receive it from a leader without a lease', () => {
+  it('does not receive leadership from a leader without a lease', () => {
     const leader = new Leader();
-    leader.isPreferred = true;
-    leader.look();
-    leader.advance(60 * second);
-    leader.isPreferred = false;
     leader.holdsLease = false;
     leader.look();
     leader.advance(60 * second);

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import type { HandoverReason } from '../advertisement.ts';
 
 /**
  * The settings of the preferred-leader check. As in OpenZiti, a leader that is not preferred transfers
@@ -8,11 +9,10 @@ export interface PreferredSettings {
   readonly preferredLeaderDelay: Micros;
 }
 
-/** A voter that may receive leadership, as the current leader knows it. */
+/** A voter that should lead instead of the current leader, as that knows it. */
 export interface PreferredCandidate {
   readonly id: NodeId;
-  /** Whether the voter reports in its heartbeats that it is configured as a preferred leader. */
-  readonly isPreferred: boolean;
+  readonly reason: HandoverReason;
   readonly isOnline: boolean;
   /** Whether the voter's log is at or close to the commit index. */
   readonly isCaughtUp: boolean;
@@ -21,11 +21,8 @@ export interface PreferredCandidate {
 /** The state that the preferred-leader check reads. */
 export interface PreferredContext {
   readonly now: Micros;
-  readonly self: NodeId;
-  /** Whether this node is itself preferred, and so keeps leadership. */
-  readonly isPreferred: boolean;
   readonly holdsLease: boolean;
-  /** The voters of the latest configuration. */
+  /** The voters of the latest configuration for which this node has a reason to hand over. */
   readonly voters: readonly PreferredCandidate[];
 }
 
@@ -49,7 +46,7 @@ export interface PreferredState {
 /** The outbox through which the preferred-leader check emits its effects. */
 export interface PreferredOutbox {
   /** Starts a leadership transfer; its outcome shows in Raft's state. */
-  handOver(to: NodeId): void;
+  handOver(to: NodeId, reason: HandoverReason): void;
   /** Sets the timer for {@link preferredDue}, replacing the previous one. */
   preferredAfter(delay: Micros): void;
 }
@@ -76,8 +73,10 @@ export function preferredDue(
   out: PreferredOutbox,
 ): PreferredState {
   const { now } = context;
-  const candidate = context.holdsLease && !context.isPreferred ? chooseCandidate(state, context) : -1;
-  if (candidate < 0) return state.candidate < 0 ? state : makeState(-1, 0, state.backoff, state.attemptedAt);
+  const chosen = context.holdsLease ? chooseCandidate(state, context) : null;
+  if (chosen === null)
+    return state.candidate < 0 ? state : makeState(-1, 0, state.backoff, state.attemptedAt);
+  const candidate = chosen.id;
   if (candidate !== state.candidate) {
     out.preferredAfter(delayOf(state, settings, now));
     return makeState(candidate, now, state.backoff, state.attemptedAt);
@@ -87,21 +86,22 @@ export function preferredDue(
     out.preferredAfter(delay - (now - state.since));
     return state;
   }
-  out.handOver(candidate);
+  out.handOver(candidate, chosen.reason);
   const backoff = isBackoffExpired(state, settings, now) ? 1 : state.backoff;
   return makeState(-1, 0, Math.min(MAX_BACKOFF, 2 * backoff), now);
 }
 
 /**
- * Returns the preferred voter that should receive leadership, or -1 if none is online and caught up. The
+ * Returns the preferred voter that should receive leadership, or null if none is online and caught up. The
  * current candidate is kept while it qualifies, so that two do not alternate. Otherwise, the lowest id wins.
  */
-function chooseCandidate(state: PreferredState, context: PreferredContext): NodeId {
-  let first = -1;
-  for (const { id, isPreferred, isOnline, isCaughtUp } of context.voters) {
-    if (id === context.self || !isPreferred || !isOnline || !isCaughtUp) continue;
-    if (id === state.candidate) return id;
-    if (first < 0 || id < first) first = id;
+function chooseCandidate(state: PreferredState, context: PreferredContext): PreferredCandidate | null {
+  let first: PreferredCandidate | null = null;
+  for (const voter of context.voters) {
+    const { id, isOnline, isCaughtUp } = voter;
+    if (!isOnline || !isCaughtUp) continue;
+    if (id === state.candidate) return voter;
+    if (first === null || id < first.id) first = voter;
   }
   return first;
 }

@@ -1,4 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { NOT_ADVERTISED, advertisementOf } from '../advertisement.ts';
+import type { Advertisement } from '../advertisement.ts';
 import { entryAt } from '../../raft/index.ts';
 import type { Member, RaftState } from '../../raft/index.ts';
 import { entryOf } from '../gossip/gossip-state.ts';
@@ -138,7 +140,7 @@ function peersOf(members: readonly Member[], state: ControllerState): readonly C
 
 function peerOf(id: NodeId, state: ControllerState): ClusterPeer {
   const { version } = state.fixed.settings;
-  const isPreferredLeader = isPreferred(id, state);
+  const isPreferredLeader = advertisedBy(id, state).preferred;
   return { id, addr: addressOfNode(state, id), version, apiAddresses: null, isPreferredLeader };
 }
 
@@ -153,9 +155,11 @@ function connectedPeer(id: NodeId, state: ControllerState): ClusterPeer {
   return { ...peer, apiAddresses: { 'health-checks': [{ url, version: 'v1' }] } };
 }
 
-/** Whether a controller is a preferred leader, as last reported by it. */
-export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState): boolean {
-  return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.isPreferred === true;
+/** Returns what a controller has last said about itself. */
+export function advertisedBy(id: NodeId, { raft, fixed, status }: ControllerState): Advertisement {
+  return id === raft.fixed.self
+    ? advertisementOf(fixed.settings)
+    : (status.peers[id]?.advertised ?? NOT_ADVERTISED);
 }
 
 /**

@@ -2,7 +2,7 @@ import type { NodeId } from '../../process/process.ts';
 import { listedMembers } from '../known-configuration.ts';
 import type { ControllerState } from '../state.ts';
 import { isOnlineLocally } from '../status/status.ts';
-import { addressOfNode, connectedNodes, isPreferred } from './cluster-view.ts';
+import { addressOfNode, advertisedBy, connectedNodes } from './cluster-view.ts';
 import type { ListedMember } from './member-list-types.ts';
 
 /** OpenZiti's placeholder for the version of a disconnected peer. */
@@ -30,7 +30,7 @@ export function listMembers(state: ControllerState): readonly ListedMember[] {
       isLeader: raft.leader === id,
       version: isConnected ? fixed.settings.version : NOT_CONNECTED,
       isConnected,
-      isPreferredLeader: isPreferred(id, state),
+      isPreferredLeader: advertisedBy(id, state).preferred,
       isSelf,
       raftConnCount: isMember && isConnected && !isSelf ? 1 : 0,
     });

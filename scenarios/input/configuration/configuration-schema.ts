@@ -4,7 +4,7 @@ import { optional, record } from '../../../sim/format/yaml/record.ts';
 import { UNREADABLE } from '../../../sim/format/yaml/schema.ts';
 import type { Schema, ValueOf } from '../../../sim/format/yaml/schema.ts';
 import { fieldsIn } from '../settings/fields.ts';
-import type { StatedIn } from '../settings/fields.ts';
+import type { StatedForNode, StatedIn } from '../settings/fields.ts';
 import { address } from './address-schema.ts';
 import { RANGE_VALUES, SINGLE_VALUES } from './value-schemas.ts';
 import type { ValueSchemas } from './value-schemas.ts';
@@ -221,8 +221,5 @@ export interface ControllerConfiguration {
  * The settings that a scenario can state for a single node, because they need not be the same on all nodes.
  */
 export interface NodeConfiguration {
-  readonly raft?: Pick<
-    RaftSettings,
-    'preferredLeader' | 'snapshotThreshold' | 'trailingLogs' | 'maxInflight' | 'maxPending'
-  >;
+  readonly raft?: StatedForNode;
 }

@@ -1,26 +1,20 @@
 import { isMap, isScalar } from 'yaml';
 import type { YamlLocation } from '../../../sim/format/yaml/yaml-location.ts';
 import { optional, record } from '../../../sim/format/yaml/record.ts';
-import { booleanSchema } from '../../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../../sim/format/yaml/schema.ts';
 import type { JsonSchema, Plain, Schema } from '../../../sim/format/yaml/schema.ts';
 import type { YamlValue } from '../../../sim/format/yaml/yaml-source.ts';
+import { fieldsIn } from '../settings/fields.ts';
+import { NODE_SETTINGS } from '../settings/table.ts';
 import { drawnConfiguration } from './configuration-schema.ts';
 import { RANGE_VALUES } from './value-schemas.ts';
 import { UNUSED_RAFT_KEYS } from './unused-keys.ts';
 import type { NodeConfiguration } from './configuration-schema.ts';
 
-/**
- * The keys that may differ between nodes. Leases, property bounds and consensus rely on all other settings
- * being equal.
- */
-const OWN_KEYS = [
-  optional('preferredLeader', booleanSchema, 'Whether this node is a preferred leader.'),
-  optional('snapshotThreshold', RANGE_VALUES.count(1, 1_000_000), 'As in `config`.'),
-  optional('trailingLogs', RANGE_VALUES.count(0, 1_000_000), 'As in `config`.'),
-  optional('maxInflight', RANGE_VALUES.count(1, 1_000), 'As in `config`.'),
-  optional('maxPending', RANGE_VALUES.count(1, 100_000), 'As in `config`.'),
-] as const;
+/** The keys that may differ between nodes. */
+const OWN_KEYS = fieldsIn('raft', RANGE_VALUES)
+  .filter(({ key }) => NODE_SETTINGS.some((setting) => setting.key === key))
+  .map((field) => ({ ...field, doc: 'As in `config`.' }));
 
 const ownRaft = record('what one node has for itself of raft', OWN_KEYS, UNUSED_RAFT_KEYS);
 

@@ -21,7 +21,7 @@ import { BALANCER, clientName, memberName, OPERATOR } from '../../nodes/raft-clu
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
 import { checkRegions } from '../regions/check-regions.ts';
 import { nodesNamed, regionNames } from '../regions/regions.ts';
-import { SETTINGS } from '../settings/table.ts';
+import { NODE_SETTINGS, SETTINGS } from '../settings/table.ts';
 import { statedIn } from '../settings/values.ts';
 import { actionKeyOf, changesVersion, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
@@ -464,9 +464,9 @@ export function ignoredSettingsOf({ system, cluster = {}, acceptance }: Scenario
   if (cluster.config !== undefined) ignored.push(...ofConfiguration(cluster.config));
   const perNode = cluster.perNode ?? {};
   for (const name of Object.keys(perNode).sort()) {
-    if (perNode[name]?.raft?.preferredLeader === undefined) continue;
-    const path = ['cluster', 'perNode', name, 'raft', 'preferredLeader'];
-    ignored.push({ path, found: 'preferredLeader' });
+    for (const setting of NODE_SETTINGS)
+      if (!setting.field.startsWith('options.') && statedIn(perNode[name] ?? {}, setting) !== undefined)
+        ignored.push({ path: ['cluster', 'perNode', name, 'raft', setting.key], found: setting.key });
   }
   return ignored;
 }

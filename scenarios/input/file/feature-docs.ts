@@ -54,7 +54,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'With `acceptance: drawn`: the acceptance phase ends with the step `conflictingLogs`. Without a balancer, that step replaces `crashLeader`.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
-  smallLimits: "A controller's queues, caches and tables hold only one to four items.",
+  otherSettings:
+    'Further settings get unusual values, each in a share of these seeds. For example, `maxItems` is one to four.',
   lateCopies:
     'The first message of each kind arrives again after its receiver has compacted its log, changed its term or restarted.',
   everyJoiner:

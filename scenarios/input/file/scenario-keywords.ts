@@ -89,7 +89,7 @@ export const SETTING_FEATURE_NAMES = [
   'backPressure',
   'fewSessions',
   'perNode',
-  'smallLimits',
+  'otherSettings',
 ] as const;
 
 /** One of {@link SETTING_FEATURE_NAMES}. */

@@ -30,6 +30,9 @@ export function fieldsIn<Section extends SectionPath>(
   return fields as FieldOf<RowIn<Section>>[];
 }
 
+/** The settings that a scenario states for one node. */
+export type StatedForNode = Pick<StatedIn<'raft'>, Extract<SettingRow, { readonly perNode: true }>['key']>;
+
 function schemaOf(type: SettingType, form: ValueSchemas): Schema<unknown> {
   switch (type.kind) {
     case 'duration':

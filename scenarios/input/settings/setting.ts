@@ -77,6 +77,13 @@ export interface Setting {
   readonly except?: { readonly [Each in Use]?: SettingValue | DerivedDefault };
   /** Set if the value that a scenario states also applies with a controller's file that omits the key. */
   readonly outlastsConfig?: true;
+  /**
+   * Set if it may differ between nodes. Leases, the bounds of properties and consensus rely on all others being equal. It must be
+   * in the section `raft`, and its field directly in `options` or `controller`.
+   */
+  readonly perNode?: true;
+  /** The share of default seeds that state this value for it: for one node if it is `perNode`, and otherwise for all. */
+  readonly seeds?: { readonly share: number; readonly value: StatedValue<SettingType> };
   /** Set if OpenZiti reads the key too, with the same default. */
   readonly isInOpenziti?: true;
   /** What OpenZiti does instead, if it ignores the key. It continues a sentence that begins with "OpenZiti". */

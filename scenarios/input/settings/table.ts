@@ -94,20 +94,13 @@ const TABLE = [
   },
   {
     section: 'raft',
-    key: 'maxInflight',
-    field: 'options.maxInflight',
-    type: count(1, 1_000),
-    doc: 'Max messages with entries in flight to one peer.',
-    default: RAFT_DEFAULTS.maxInflight,
-  },
-  {
-    section: 'raft',
     key: 'snapshotThreshold',
     field: 'options.snapshotThreshold',
     type: count(1, 1_000_000),
     doc: 'A snapshot is taken when this many entries have been applied since the last.',
     default: RAFT_DEFAULTS.snapshotThreshold,
     isInOpenziti: true,
+    perNode: true,
   },
   {
     section: 'raft',
@@ -117,6 +110,16 @@ const TABLE = [
     doc: 'Entries kept behind a snapshot.',
     default: RAFT_DEFAULTS.trailingLogs,
     isInOpenziti: true,
+    perNode: true,
+  },
+  {
+    section: 'raft',
+    key: 'maxInflight',
+    field: 'options.maxInflight',
+    type: count(1, 1_000),
+    doc: 'Max messages with entries in flight to one peer.',
+    default: RAFT_DEFAULTS.maxInflight,
+    perNode: true,
   },
   {
     section: 'raft',
@@ -125,6 +128,7 @@ const TABLE = [
     type: count(1, 100_000),
     doc: 'Max proposals, and max reads, waiting at a leader.',
     default: RAFT_DEFAULTS.maxPending,
+    perNode: true,
   },
   {
     section: 'raft',
@@ -158,6 +162,7 @@ const TABLE = [
     doc: 'Whether this controller is a preferred leader.',
     default: false,
     isInOpenziti: true,
+    perNode: true,
   },
   {
     section: 'raft',
@@ -237,6 +242,7 @@ const TABLE = [
     type: count(1, 1_000),
     doc: "Lowers the limit of each of a controller's queues, caches and tables, so that a short test can fill them.",
     default: LIMITS.gossipEntries,
+    seeds: { share: 0.15, value: [1, 4] },
   },
   {
     section: 'controller.join',
@@ -321,6 +327,9 @@ export type SettingRow = (typeof TABLE)[number];
  * otherwise OpenZiti's.
  */
 export const SETTINGS: readonly Setting[] = TABLE;
+
+/** The settings that may differ between nodes. Their order decides the values that a stored scenario draws for a node. */
+export const NODE_SETTINGS: readonly Setting[] = SETTINGS.filter(({ perNode }) => perNode === true);
 
 /** Returns a tenth of the heartbeat timeout, or half of the lease if the lease would expire within that. */
 function defaultInterval({ options: { heartbeatTimeout, leaderLeaseTimeout } }: SettingValues): Micros {

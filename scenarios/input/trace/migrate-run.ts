@@ -1,10 +1,13 @@
-import { LIMITS } from '../../../core/controller/index.ts';
 import { withCurrentIds } from '../../../sim/checks/property/property-selection.ts';
 import type { PropertyNames } from '../../../sim/checks/property/property-selection.ts';
 import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
+import { DEFAULTS } from '../file/defaults.ts';
 
-/** The settings that some traces lack, each with the value that gives the behaviour from before it existed. */
-const ADDED_SETTINGS = { forwarding: false, maxItems: LIMITS.gossipEntries };
+/** The settings whose default is not the behaviour from before they existed, each with the value that gives that. */
+const BEFORE_ADDED = { forwarding: false };
+
+/** Any other setting that a trace lacks has its default. */
+const ADDED_SETTINGS = { ...DEFAULTS.controller, ...BEFORE_ADDED };
 
 /** Converts the run in a trace of any release to the current form. `successors` has the former ids of properties. */
 export function migrateRun(run: GeneratedRun, successors: readonly PropertyNames[]): GeneratedRun {

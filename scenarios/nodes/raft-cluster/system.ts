@@ -70,9 +70,8 @@ export interface ClusterLayout {
 /** The settings that one node overrides. */
 export interface NodeSettings {
   readonly node: NodeIndex;
-  readonly options: Partial<
-    Pick<RaftOptions, 'snapshotThreshold' | 'trailingLogs' | 'maxInflight' | 'maxPending'>
-  >;
+  readonly options: Partial<RaftOptions>;
+  readonly controller?: Partial<ControllerLayerSettings>;
   /** Whether the node is a preferred leader. Default: as in the cluster's settings. */
   readonly preferredLeader?: boolean;
 }
@@ -278,7 +277,8 @@ export function settingsOfNode(
   const all = Array.from({ length: voters + spares }, (_, node) => node).filter((node) => node !== id);
   // The first service follows the members, the clients, the operator and the balancer.
   const first = voters + spares + clients + 1 + (balancer === undefined ? 0 : 1);
-  const { bootstrapExpect, retry, preferredLeaders: _count, ...shared } = above;
+  const own = perNode?.find(({ node }) => node === id);
+  const { bootstrapExpect, retry, preferredLeaders: _count, ...shared } = { ...above, ...own?.controller };
   return {
     ...shared,
     raft: raftOptionsOf(layout, id),
@@ -291,8 +291,7 @@ export function settingsOfNode(
       retry,
     },
     joinAs: layout.learners?.includes(id) === true ? 'learner' : above.joinAs,
-    preferredLeader:
-      perNode?.find(({ node }) => node === id)?.preferredLeader ?? isPreferred(voters, above, id),
+    preferredLeader: own?.preferredLeader ?? isPreferred(voters, above, id),
   };
 }
 

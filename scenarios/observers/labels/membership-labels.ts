@@ -220,7 +220,7 @@ export function formatMembershipNote(note: MembershipNote, names: NodeNames): st
     case 'evicted':
       return `evicts ${names.of(note.node)} after ${durationOfMicros(note.silentFor)} of silence`;
     case 'preferred-handover':
-      return `hands over to the preferred leader ${names.of(note.to)}`;
+      return `hands over to ${names.of(note.to)} (${note.reason})`;
   }
 }
 

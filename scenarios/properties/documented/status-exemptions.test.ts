@@ -6,8 +6,11 @@ import {
   listingControllers,
 } from '../guarantees/status-convergence/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { controller } from '../../../core/controller/index.ts';
+import { standFor } from '../../nodes/releases/own-version.ts';
+import { release } from '../../nodes/releases/release.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
-import { BUSY, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
+import { BUSY, EARLIER_RULE, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
 
 /** The link between ctrl1 and ctrl3 is slow for a time, with a round trip of 2 s. Then ctrl3 stops. */
 function stopsBehindSlowLink(
@@ -35,6 +38,28 @@ const outcomeOf = ({ excused, violated }: ControllerFixture) => ({
 testExcuse(SLOW_LINK, {
   alone: () => outcomeOf(stopsBehindSlowLink(4_990 * MS)),
   withBug: () => outcomeOf(stopsBehindSlowLink(5_001 * MS)),
+});
+
+/** ctrl3 stops, and one controller lists it as online for 5 s. ctrl1 runs a version without the three rules. */
+function stopsBesideEarlierVersion(stale: number) {
+  const fixture = listingControllers().pass(4 * SECOND);
+  const state = fixture.controller(0);
+  standFor(state, {
+    release: { ...release, convergesStrictly: false },
+    process: controller(state.fixed.settings),
+    state,
+  });
+  return outcomeOf(
+    fixture
+      .stop(2)
+      .setOnline(1, 2, stale === 1)
+      .pass(5 * SECOND),
+  );
+}
+
+testExcuse(EARLIER_RULE, {
+  alone: () => stopsBesideEarlierVersion(0),
+  withBug: () => stopsBesideEarlierVersion(1),
 });
 
 const CUT = { cut: true, latency: [50_000, 200_000] } as const;

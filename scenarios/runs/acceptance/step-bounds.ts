@@ -43,7 +43,7 @@ export function stepBounds(context: ClusterContext, controller: ControllerLayerS
   // A controller that has found the leader busy repeats its request, and so does the leader with Raft.
   const change = ENTRIES_FOR_CHANGE * entry + 2 * controller.operate.retryInterval;
   const election = leaderReturnsWithin(context);
-  const handover = context.acceptance?.hasPreferredLeader === true ? change : 0;
+  const handover = context.acceptance?.handsOver === true ? change : 0;
   return {
     entry,
     attempt,

@@ -5,9 +5,8 @@ import type {
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { memberName } from '../../nodes/raft-cluster/system.ts';
 import type { Use } from '../../input/settings/setting.ts';
-import { SETTINGS } from '../../input/settings/table.ts';
+import { NODE_SETTINGS, SETTINGS } from '../../input/settings/table.ts';
 import { defaultOf, settingValues, valueIn, withStated } from '../../input/settings/values.ts';
-import { omitUndefined, optionalRange } from './settings.ts';
 
 /** Returns the settings that a run was generated with, apart from those that equal their defaults. */
 export function frozenConfiguration(run: GeneratedRun): ControllerConfiguration | undefined {
@@ -28,16 +27,15 @@ export function frozenPerNode({
 }: GeneratedRun): Readonly<Record<string, NodeConfiguration>> | undefined {
   if (perNode === undefined) return undefined;
   return Object.fromEntries(
-    perNode.map(({ node, options, preferredLeader }) => {
-      const { snapshotThreshold, trailingLogs, maxInflight, maxPending } = options;
-      const raft = omitUndefined<NonNullable<NodeConfiguration['raft']>>({
-        preferredLeader,
-        snapshotThreshold: optionalRange(snapshotThreshold),
-        trailingLogs: optionalRange(trailingLogs),
-        maxInflight: optionalRange(maxInflight),
-        maxPending: optionalRange(maxPending),
-      });
-      return [memberName(node), { raft }];
-    }),
+    perNode.map((own) => [
+      memberName(own.node),
+      NODE_SETTINGS.reduce<NodeConfiguration>(
+        (stated, setting) => {
+          const value = valueIn(own, setting);
+          return value === undefined ? stated : withStated(stated, setting, value);
+        },
+        { raft: {} },
+      ),
+    ]),
   );
 }

@@ -108,7 +108,7 @@ testRule(
     'before.role.quorumSentAt': NOW,
     'before.role.firstIndex': 1,
     'was.fixed.settings.preferredLeader': false,
-    'was.status.peers': [undefined, { isPreferred: true, online: true }],
+    'was.status.peers': [undefined, { advertised: { preferred: true }, online: true }],
     armed: BIT.preference,
   },
   [

@@ -1,3 +1,4 @@
+import { advertisementOf, reasonToHandOver } from '../../../../core/controller/index.ts';
 import type { ControllerState, OperatorVerb } from '../../../../core/controller/index.ts';
 import { holdsLease } from '../../../../core/raft/index.ts';
 import type { Configuration, MemberState } from '../../cluster.ts';
@@ -90,18 +91,21 @@ export const CONTROLLER_PROGRESS_RULES: readonly Rule<ControllerStep>[] = [
     id: 'preferred-voters-are-watched',
     subject: 'preference',
     sentence:
-      'A leader with a lease that is not preferred has a timer running for its handover while a preferred voter is online.',
+      'A leader with a lease has a timer running for its handover while a voter is online that should lead instead.',
     requirements: ['S0.3'],
     on: ['beat timer'],
     only: 'leader',
     when: ({ now, after, is }) =>
-      !is.fixed.settings.preferredLeader &&
       after.role.kind === 'leader' &&
       after.role.transfer === null &&
       holdsLease(after, now) &&
       after.configuration.members.some(({ id, suffrage }) => {
         const peer = is.status.peers[id];
-        return suffrage === 'voter' && peer?.isPreferred === true && peer.online;
+        return (
+          suffrage === 'voter' &&
+          peer?.online === true &&
+          reasonToHandOver(advertisementOf(is.fixed.settings), peer.advertised) !== null
+        );
       }),
     check: ({ armed }) => ((armed & BIT.preference) === 0 ? 'has no timer for its handover' : null),
     expected: 'a timer for the handover',

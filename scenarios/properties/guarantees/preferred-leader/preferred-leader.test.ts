@@ -21,7 +21,7 @@ function fixture(preferred: readonly number[] = [2]): ControllerFixture {
 }
 
 const handsOver = (b: ControllerFixture, to: number): ControllerFixture =>
-  b.note(0, { kind: 'preferred-handover', to });
+  b.note(0, { kind: 'preferred-handover', to, reason: 'preferred' });
 
 describe('the property hands-over-to-preferred', () => {
   it('passes if a leader transfers to a preferred controller after the delay', () => {

@@ -1,3 +1,5 @@
+import { NOT_ADVERTISED, advertisementOf, reasonToHandOver } from '../../../../core/controller/index.ts';
+import type { Advertisement } from '../../../../core/controller/index.ts';
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { RaftState } from '../../../../core/raft/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
@@ -12,6 +14,8 @@ import { wakeUpScheduler } from '../../tracking/alarms.ts';
 import { declared } from '../../declaration.ts';
 import { Leaders } from '../../tracking/leaders.ts';
 import type { Leadership } from '../../tracking/leaders.ts';
+
+const PREFERENCE_REASONS: readonly string[] = ['preferred'];
 
 /** The properties that {@link preferredLeader} checks. */
 const PREFERRED_LEADER = declared({ tier: 'guarantee', subject: 'preference' }, [
@@ -108,6 +112,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
    */
   private readonly backoff: number[] = [];
   private readonly preferred: boolean[] = [];
+  /** By node: what its settings make it advertise. */
+  private readonly advertised: Advertisement[] = [];
   /** By node: the true time at which its configuration last changed while it led. */
   private readonly membersSince: number[] = [];
   /** The true time at which the condition of a link, a clock or a node last changed. */
@@ -157,7 +163,10 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
     const now = asController(after);
     if (now === undefined) return;
-    if (before === undefined) this.preferred[node] = now.fixed.settings.preferredLeader;
+    if (before === undefined) {
+      this.preferred[node] = now.fixed.settings.preferredLeader;
+      this.advertised[node] = advertisementOf(now.fixed.settings);
+    }
     const leadership = this.leaders.leadership(node);
     if (leadership === undefined) return;
     const { view } = this;
@@ -179,14 +188,16 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     this.attemptedAt[node] = view.now;
     const leadership = this.leaders.leadership(node);
     const led = leadership === undefined ? -1 : view.localClock(node) - leadership.sinceLocal;
-    if (this.preferred[node] === true)
+    // A handover for any other reason is left to the property of that feature.
+    const isForPreference = PREFERENCE_REASONS.includes(note.reason);
+    if (isForPreference && this.preferred[node] === true)
       this.violate(
         node,
         note.to,
         'although it is preferred itself',
         'a transfer only by a leader that is not preferred',
       );
-    else if (this.preferred[note.to] !== true)
+    else if (isForPreference && this.preferred[note.to] !== true)
       this.violate(node, note.to, 'which is not preferred', 'a preferred target');
     else if (led < this.delay)
       this.violate(node, note.to, `after leading for only ${led} µs`, `at least ${this.delay} µs as leader`);
@@ -268,8 +279,9 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     const unchanged = this.since(node, leadership);
     this.commits[node] = [state.raft.commit, this.commits[node]?.[0] ?? 0];
     for (let other = 0; other < this.preferred.length; other += 1) {
-      if (this.preferred[other] !== true || other === node || !this.isRunningVoter(state.raft, other))
-        continue;
+      if (this.preferred[other] !== true || !this.isRunningVoter(state.raft, other)) continue;
+      const [own = NOT_ADVERTISED, theirs = NOT_ADVERTISED] = [this.advertised[node], this.advertised[other]];
+      if (reasonToHandOver(own, theirs) === null) continue;
       // Catching up has no time limit here; the delay starts only afterwards.
       const since = Math.max(unchanged, this.caughtUpSince(node, other));
       if (view.now < since + this.boundOf(node)) continue;

@@ -1,7 +1,11 @@
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import type { Stream } from '../../../../sim/index.ts';
 import type { RaftSettings } from '../../../input/configuration/configuration-schema.ts';
 import { exactRange } from '../../../input/configuration/defaults.ts';
 import type { SettingFeatureName } from '../../../input/file/scenario-keywords.ts';
+import { withSetting } from '../../../input/settings/paths.ts';
+import { SETTINGS } from '../../../input/settings/table.ts';
+import { pathOf } from '../../../input/settings/values.ts';
 import { memberName } from '../../../nodes/raft-cluster/system.ts';
 import { CONTESTED_BOOTSTRAP, MANUAL_BOOTSTRAP, FORMATION_FAULTS_END } from './formation.ts';
 import { generateEvictions, generatePreferredOutage } from './outages.ts';
@@ -123,10 +127,7 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
     // Busy clients would keep evicting each other's sessions, and would hardly be served.
     keys: () => ({ ...raft({ maxSessions: [1, 3] }), workload: { rate: [0.2, 0.8] } }),
   },
-  smallLimits: {
-    label: 'small limits',
-    keys: () => ({ cluster: { config: { controller: { maxItems: [1, 4] } } } }),
-  },
+  otherSettings: { label: 'other settings', keys: settingsOfRows },
   perNode: {
     label: 'per-node settings',
     keys: ({ voters, spares }, stream) => ({
@@ -146,6 +147,16 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
     }),
   },
 };
+
+/** Draws the settings whose rows in the table have a share of seeds. */
+function settingsOfRows({ voters }: NodeCounts, stream: Stream): FeatureKeys {
+  return SETTINGS.reduce<FeatureKeys>((keys, setting) => {
+    const { seeds, perNode } = setting;
+    if (seeds === undefined || !stream.chance(seeds.share)) return keys;
+    const section = perNode === true ? ['perNode', memberName(stream.int(0, voters - 1))] : ['config'];
+    return withSetting(keys, ['cluster', ...section, ...pathOf(setting)], seeds.value);
+  }, {});
+}
 
 function raft(settings: RaftSettings): FeatureKeys {
   return { cluster: { config: { raft: settings } } };

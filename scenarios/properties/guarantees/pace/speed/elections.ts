@@ -148,11 +148,10 @@ export class Elections {
 }
 
 /** Returns whether a controller begins a transfer that neither an operator nor a due preference requires. */
-function isNeedless({ now, is }: Step, { target }: Transfer, { electedAt }: Leadership): boolean {
+function isNeedless({ now, is, notes }: Step, { target }: Transfer, { electedAt }: Leadership): boolean {
   if (is === undefined || is.membership.operating.serving.operations.length > 0) return false;
-  const { preferredLeader, preference } = is.fixed.settings;
-  const isPreferred = !preferredLeader && is.status.peers[target]?.isPreferred === true;
-  return !isPreferred || now - electedAt < preference.preferredLeaderDelay;
+  const hasReason = notes.some((note) => note.kind === 'preferred-handover' && note.to === target);
+  return !hasReason || now - electedAt < is.fixed.settings.preference.preferredLeaderDelay;
 }
 
 /** Returns whether a leader that may choose its successor takes one that has stored less than another voter. */

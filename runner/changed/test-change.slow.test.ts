@@ -1,0 +1,89 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { Project } from '../upgrade/testing/project.ts';
+
+const counter = ({ add = 'count + 1', reset = '0' } = {}) => `export const counter = {
+  timers: [],
+  start: () => 0,
+  step: (count: number, input: any) => (input.body === 'reset' ? reset(count) : add(count)),
+};
+
+function add(count: number) {
+  return ${add};
+}
+
+function reset(count: number) {
+  return ${reset};
+}
+`;
+
+const SYSTEM = `import { always, defineSystem } from 'lockstep';
+import { counter } from './counter.ts';
+export default defineSystem({
+  nodes: { a: counter },
+  requests: { a: ['add'] },
+  faults: [],
+  properties: [always('natural', (world) => (world.state('a') ?? 0) >= 0), always('finite', () => true)],
+});
+`;
+
+/** Seeds never send this request. The file names another property than the one that a wrong reset violates. */
+const KEPT = `name: reset
+summary: resets the counter
+system: ../system.ts
+duration: 1s
+requests: [{ at: 1ms, node: a, body: reset }]
+properties: [finite]
+`;
+
+let project;
+beforeEach(() => {
+  project = new Project();
+  project.write({ 'counter.ts': counter(), 'system.ts': SYSTEM, 'regressions/reset.yaml': KEPT });
+  project.release('first');
+});
+afterEach(() => project.remove());
+
+const changed = (...argv) =>
+  project.lockstep('--system', 'project/system.ts', '--seeds', '1..3', '--no-shrink', '--changed', ...argv);
+
+it('a stored scenario finds a bug that seeds miss, with all properties', async () => {
+  project.write({ 'counter.ts': counter({ reset: '-1' }) });
+  expect(await changed()).toBe(1);
+  expect(project.stdout).toContain('VIOLATED  natural');
+});
+
+it('passes if every changed branch has run', async () => {
+  project.write({ 'counter.ts': counter({ add: 'count + 2' }) });
+  expect(await changed()).toBe(0);
+  expect(project.stdout).toContain('PASSED  the uncommitted work: no failure in 4 runs');
+});
+
+it('a changed branch that no run reaches makes the result incomplete', async () => {
+  project.write({ 'counter.ts': counter({ add: 'count > 1e9 ? 0 : count + 1' }) });
+  expect(await changed('--require-complete')).toBe(4);
+  expect(project.stdout).toMatch(/^INCOMPLETE[^]*counter\.ts\n +8 +never true +count > 1e9\n$/);
+});
+
+it('leaves out the runs that have not reached the changed function before', async () => {
+  project.write({ 'counter.ts': counter({ reset: 'count - count' }) });
+  await changed();
+  await changed('--json');
+  expect(JSON.parse(project.stdout).runs).toEqual({ stored: 1, seeds: 0, omitted: 3, unfit: 0 });
+});
+
+it('tests the last commit if nothing is uncommitted', async () => {
+  project.write({ 'counter.ts': counter({ reset: '-1' }) });
+  project.release('second');
+  expect(await changed()).toBe(1);
+});
+
+it('is vacuous if only a comment has changed', async () => {
+  project.write({ 'counter.ts': `// A counter.\n${counter()}` });
+  expect(await changed('first')).toBe(4);
+  expect(project.stdout).toBe('VACUOUS  the change since first has no changed line of code\n');
+});
+
+it('names a commit that does not exist', async () => {
+  expect(await changed('missing')).toBe(2);
+  expect(project.stderr).toMatch(/--changed: git reports .*'missing'/);
+});
