@@ -95,12 +95,9 @@ function releaseOfScenario(nameOrPath: string, { directory }: Host): string | un
 /** Returns a scenario that starts with the system's earlier controllers, if it has any. */
 function upgraded(scenario: CommonScenario, { upgrade }: LoadedSystem): CommonScenario {
   if (upgrade === undefined) return scenario;
-  if (!('system' in scenario) || scenario.system !== 'controllers')
-    throw new CommandError(
-      'usage',
-      `--upgrade-from needs controllers, but ${scenario.name} can have plain Raft members`,
-    );
-  return DEFAULT_SYSTEM.upgraded(scenario, upgrade.commit);
+  const result = DEFAULT_SYSTEM.upgraded(scenario, upgrade.commit);
+  if (typeof result === 'string') throw new CommandError('usage', result);
+  return result;
 }
 
 /** Opens the trace of a user's system, loading the current version of its module from the recorded path. */

@@ -29,10 +29,7 @@ export function advertisedIn(heartbeat: Partial<Advertisement>, known: Advertise
   return advertised;
 }
 
-/** Why a leader hands over without an operator's request. */
-export type HandoverReason = 'preferred';
-
-/** Returns why a leader should hand over to a voter, or null if it should not. No chain of reasons may form a cycle. */
-export function reasonToHandOver(leader: Advertisement, voter: Advertisement): HandoverReason | null {
+/** Returns why a leader should hand over to a voter, as one word for the log, or null if it should not. No chain of reasons may form a cycle. */
+export function reasonToHandOver(leader: Advertisement, voter: Advertisement): string | null {
   return voter.preferred && !leader.preferred ? 'preferred' : null;
 }

@@ -1,4 +1,4 @@
-import type { Advertisement, HandoverReason } from './advertisement.ts';
+import type { Advertisement } from './advertisement.ts';
 import type { RaftMessage, RaftNote, RaftRequest, RaftResponse, Suffrage } from '../raft/index.ts';
 import type { ClientRequest, ClientResponse } from './client-request.ts';
 import type { MembershipMessage, MembershipRequest } from './membership/membership-state.ts';
@@ -113,7 +113,7 @@ export type MembershipNote =
       readonly silentFor: Micros;
     }
   /** At the leader: leadership is being transferred without an operator's request. */
-  | { readonly kind: 'preferred-handover'; readonly to: NodeId; readonly reason: HandoverReason };
+  | { readonly kind: 'preferred-handover'; readonly to: NodeId; readonly reason: string };
 
 /** Events that a controller logs. */
 export type ControllerNote =

@@ -1,5 +1,4 @@
 import type { Micros, NodeId, Outbox } from '../process/process.ts';
-import type { HandoverReason } from './advertisement.ts';
 import { configurationAt, hasVoter, initialDurable } from '../raft/index.ts';
 import type {
   Durable,
@@ -296,7 +295,7 @@ export class Port
     this.requestChange('eviction', 0, { kind: 'remove', id });
   }
 
-  handOver(to: NodeId, reason: HandoverReason): void {
+  handOver(to: NodeId, reason: string): void {
     this.out.note({ kind: 'preferred-handover', to, reason });
     this.requestTransfer('preference', 0, to);
   }

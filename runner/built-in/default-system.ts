@@ -5,12 +5,11 @@ import {
 } from '../../scenarios/system/default-scenario.ts';
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster, { builtInCluster } from '../../scenarios/index.ts';
+import { RELEASE_FILES } from '../../scenarios/nodes/releases/entry-point.ts';
 import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/runs/search/raft-systems.ts';
 import { releaseOf, upgradedScenario } from '../../scenarios/system/upgrades.ts';
 import { BUILT_IN_PROBES } from '../coverage/built-in-probes.ts';
 import { scenarioFolder } from './scenario-folder.ts';
-import type { Scenario } from '../../scenarios/input/file/scenario.ts';
-import type { CommonScenario } from '../../sim/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 
 const { form, scenarios = '' } = controllerCluster;
@@ -41,9 +40,9 @@ export const DEFAULT_SYSTEM = {
   obstacleToDefault,
   /** For `--upgrade-from`: the system with an earlier commit's controllers, and a scenario that starts with them. */
   withRelease: builtInCluster,
+  releaseFiles: RELEASE_FILES,
   releaseOf,
-  upgraded: (scenario: CommonScenario, commit: string): CommonScenario =>
-    upgradedScenario(scenario as Scenario, commit),
+  upgraded: upgradedScenario,
   /** The parts of the built-in system that are small enough for the model checker (`explore`), by name. */
   searched: MODEL_CHECKED_SYSTEMS,
   /** The import path through which a user's module extends the built-in system, with its exports. */

@@ -14,7 +14,7 @@ describe.skipIf(!hasLastRelease)('--upgrade-from for the built-in cluster', () =
   const sandbox = new Sandbox();
   sandbox.environment = { ...process.env, XDG_CACHE_HOME: join(sandbox.directory, 'cache') };
   afterAll(() => sandbox.remove());
-  const lockstep = (...argv) => sandbox.run(createBackend(sandbox.host()), ...argv);
+  const lockstep = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
 
   it('default seeds upgrade the controllers of the last release', async () => {
     expect(await lockstep('--upgrade-from', LAST_RELEASE, '--seeds', '1..4')).toBe(0);

@@ -13,23 +13,7 @@ import { upgradeError } from '../upgrade/repository.ts';
 import { DEFAULT_SYSTEM } from './default-system.ts';
 import type { ClusterRelease } from './default-system.ts';
 
-/** The file through which a commit offers its controllers. */
-const ENTRY_POINT = 'scenarios/nodes/releases/release.ts';
-
-/** The file that defines the nodes. A commit without the entry point, such as 0.4.0, gets one from it. */
-const NODES = 'scenarios/nodes/raft-cluster/system.ts';
-
-/** The paths of the fields that checks read, as 0.4.0 has them. */
-const RELEASED_FIELDS = 'dev/released/controller-fields.json';
-
-const adapterWith = (fields: string): string => `import { listControllers } from './core/controller/index.ts';
-import { raftCluster } from './${NODES}';
-export const release = {
-  nodes: (layout) => raftCluster(layout).nodes,
-  list: listControllers,
-  fields: ${fields},
-  convergesStrictly: false,
-};`;
+const { nodes: NODES, entryPoint: ENTRY_POINT, releasedFields, adapterWith } = DEFAULT_SYSTEM.releaseFiles;
 
 /**
  * Returns the built-in system, with the controllers of an earlier commit of this checkout beside the current ones.
@@ -49,16 +33,16 @@ export async function loadEarlierCluster(from: UpgradeFrom): Promise<LoadedSyste
   const copy = dirname(core);
   const contents = existsSync(join(copy, ENTRY_POINT))
     ? `export * from './${ENTRY_POINT}';`
-    : adapterWith(readFileSync(join(root, RELEASED_FIELDS), 'utf8'));
+    : adapterWith(readFileSync(join(root, releasedFields), 'utf8'));
   const { release, places } = await evaluate(contents, copy, root).catch((error: unknown) => {
-    throw upgradeError(`the controllers of ${from.ref} cannot be loaded: ${messageOf(error)}`);
+    throw upgradeError(`the code of ${from.ref} cannot be loaded: ${messageOf(error)}`);
   });
   const { id } = source.commit;
   return {
     ...DEFAULT_SYSTEM.loaded,
     system: DEFAULT_SYSTEM.withRelease(release),
     stackOf: (error) => places.stackOf(error),
-    upgrade: { commit: id, note: `upgraded from ${source.name}: all controllers` },
+    upgrade: { commit: id, note: `upgraded from ${source.name}: all members` },
   };
 }
 

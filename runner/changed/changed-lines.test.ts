@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { linesOfDiff } from './changed-lines.ts';
 
-const diffOf = (file, hunks) =>
+const diffOf = (file: string, hunks: { start: number; removed: string[]; added: string[] }[]) =>
   `diff --git ${file} ${file}\nindex 1..2 100644\n--- ${file}\n+++ ${file}\n${hunks
     .map(({ start, removed, added }) => {
       const rows = [...removed.map((text) => `-${text}\n`), ...added.map((text) => `+${text}\n`)];
@@ -25,7 +25,7 @@ it('finds each added line of code, even one that looks like a part of a diff', (
           hunks.map(({ start, rows }) => ({
             start,
             removed: [],
-            added: rows.map((each) => each.text ?? each),
+            added: rows.map((each) => (typeof each === 'string' ? each : each.text)),
           })),
         ),
       );

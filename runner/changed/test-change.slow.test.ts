@@ -35,7 +35,7 @@ requests: [{ at: 1ms, node: a, body: reset }]
 properties: [finite]
 `;
 
-let project;
+let project: Project;
 beforeEach(() => {
   project = new Project();
   project.write({ 'counter.ts': counter(), 'system.ts': SYSTEM, 'regressions/reset.yaml': KEPT });
@@ -43,7 +43,7 @@ beforeEach(() => {
 });
 afterEach(() => project.remove());
 
-const changed = (...argv) =>
+const changed = (...argv: string[]) =>
   project.lockstep('--system', 'project/system.ts', '--seeds', '1..3', '--no-shrink', '--changed', ...argv);
 
 it('a stored scenario finds a bug that seeds miss, with all properties', async () => {
@@ -68,7 +68,7 @@ it('leaves out the runs that have not reached the changed function before', asyn
   project.write({ 'counter.ts': counter({ reset: 'count - count' }) });
   await changed();
   await changed('--json');
-  expect(JSON.parse(project.stdout).runs).toEqual({ stored: 1, seeds: 0, omitted: 3, unfit: 0 });
+  expect(JSON.parse(project.stdout)).toMatchObject({ runs: { stored: 1, seeds: 0, omitted: 3, unfit: 0 } });
 });
 
 it('tests the last commit if nothing is uncommitted', async () => {

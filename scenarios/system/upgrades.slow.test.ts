@@ -1,36 +1,47 @@
 import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
+import type { Process } from '../../sim/index.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
+import type { ClusterRelease } from '../nodes/releases/release.ts';
 import { release as current } from '../nodes/releases/release.ts';
 import { generateRun } from '../runs/generate/generate-run.ts';
 import { openScenario } from '../runs/generate/testing/open-scenario.ts';
 import { prepare } from './prepare.ts';
 import { upgradedClusterOf, upgradedScenario, withEarlierCodeAlone } from './upgrades.ts';
 
-const SCENARIO = upgradedScenario(openScenario('chaos'), 'c0ffee0');
+type Member = Process<ClusterTypes>;
+type State = ClusterTypes['State'];
+type Message = ClusterTypes['Message'] & { echo?: number; echoed?: number };
+type Translation = (message: Message) => Message;
+
+const SCENARIO = upgradedScenario(openScenario('chaos'), 'c0ffee0') as Scenario;
 
 /** Returns a release whose members are the current ones with a changed process. */
-const releaseWith = (change, fields = current.fields) => ({
+const releaseWith = (change: (process: Member) => Member, fields = current.fields): ClusterRelease => ({
   ...current,
   fields,
   nodes: (layout) => current.nodes(layout).map((node) => ({ ...node, process: change(node.process) })),
 });
 
 /** Changes each message that a process sends, and each that it receives. */
-const translating = (sent, received) => (process) => ({
-  ...process,
-  step: (state, input, now, out) =>
-    process.step(
-      state,
-      input.kind === 'receive' ? { ...input, message: received(input.message) } : input,
-      now,
-      {
-        ...out,
-        send: (to, message) => out.send(to, sent(message)),
-      },
-    ),
-});
+const translating =
+  (sent: Translation, received: Translation) =>
+  (process: Member): Member => ({
+    ...process,
+    step: (state, input, now, out) =>
+      process.step(
+        state,
+        input.kind === 'receive' ? { ...input, message: received(input.message) } : input,
+        now,
+        {
+          ...out,
+          send: (to, message) => out.send(to, sent(message)),
+        },
+      ),
+  });
 
-function upgrade(release, seed = 1) {
+function upgrade(release: ClusterRelease, seed = 1) {
   const generated = generateRun(SCENARIO, seed);
   const result = run({ ...prepare(generated), system: upgradedClusterOf(generated, release) });
   const observer = withEarlierCodeAlone({ watches: [], findings: () => ({}) }, generated, release);
@@ -43,7 +54,9 @@ it('an upgrade to the same code passes', () => {
 
 it('seeds draw upgrades and rollbacks', () => {
   const faults = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => generateRun(SCENARIO, seed).plan.faults);
-  expect(new Set(faults.flatMap(({ fault }) => fault.version ?? []))).toEqual(new Set(['next', 'old']));
+  expect(
+    new Set(faults.flatMap(({ fault }) => (fault.kind === 'restart' ? (fault.version ?? []) : []))),
+  ).toEqual(new Set(['next', 'old']));
 });
 
 it('a renamed field of a message fails, and only with the upgrade', () => {
@@ -70,14 +83,17 @@ it('a failure of the earlier code alone is called that', () => {
 });
 
 it('checks read a field where the earlier version keeps it', () => {
-  const wrapped = ({ raft, ...rest }) => ({ ...rest, consensus: raft });
-  const unwrapped = ({ consensus, ...rest }) => ({ ...rest, raft: consensus });
-  const moving = (process) => ({
+  const wrapped = ({ raft, ...rest }: State & { raft?: object }) => ({ ...rest, consensus: raft });
+  const unwrapped = ({ consensus, ...rest }: State & { consensus?: object }) => ({
+    ...rest,
+    raft: consensus,
+  });
+  const moving = (process: Member): Member => ({
     ...process,
     start: (...given) => wrapped(process.start(...given)),
     step: (state, ...given) => wrapped(process.step(unwrapped(state), ...given)),
   });
   const fields = current.fields.map((path) => path.replace('state.raft', 'state.consensus'));
-  const release = { ...releaseWith(moving, fields), list: (state) => current.list(unwrapped(state)) };
+  const release = { ...releaseWith(moving, fields), list: (state: State) => current.list(unwrapped(state)) };
   expect(upgrade(release).violated).toBeUndefined();
 });

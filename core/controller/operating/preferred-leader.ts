@@ -1,5 +1,4 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import type { HandoverReason } from '../advertisement.ts';
 
 /**
  * The settings of the preferred-leader check. As in OpenZiti, a leader that is not preferred transfers
@@ -12,7 +11,8 @@ export interface PreferredSettings {
 /** A voter that should lead instead of the current leader, as that knows it. */
 export interface PreferredCandidate {
   readonly id: NodeId;
-  readonly reason: HandoverReason;
+  /** See `reasonToHandOver`. */
+  readonly reason: string;
   readonly isOnline: boolean;
   /** Whether the voter's log is at or close to the commit index. */
   readonly isCaughtUp: boolean;
@@ -46,7 +46,7 @@ export interface PreferredState {
 /** The outbox through which the preferred-leader check emits its effects. */
 export interface PreferredOutbox {
   /** Starts a leadership transfer; its outcome shows in Raft's state. */
-  handOver(to: NodeId, reason: HandoverReason): void;
+  handOver(to: NodeId, reason: string): void;
   /** Sets the timer for {@link preferredDue}, replacing the previous one. */
   preferredAfter(delay: Micros): void;
 }

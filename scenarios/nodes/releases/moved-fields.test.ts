@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { movesOf, withMoves } from './moved-fields.ts';
 
-const shown = (value, earlier, current) => withMoves(value, movesOf(earlier, current, 'state'));
+const shown = (value: object, earlier: string[], current: string[]) =>
+  withMoves(value, movesOf(earlier, current, 'state'));
 
 it('keeps the identity of a value whose fields have not moved', () => {
   const value = { a: { b: 1 } };
@@ -15,7 +16,7 @@ it('shows a renamed field under its current name, and leaves the value unchanged
 
 it('moves a parent before its renamed field, in whatever order they are listed', () => {
   const moved = shown({ a: { b: 1, c: 2 } }, ['state.a.b', 'state.a'], ['state.x.y', 'state.x']);
-  expect(moved.x).toEqual({ b: 1, c: 2, y: 1 });
+  expect(moved).toMatchObject({ x: { b: 1, c: 2, y: 1 } });
 });
 
 it('leaves an absent part absent', () => {

@@ -28,12 +28,8 @@ export function generateNodeSettings(
 function settingsOf(node: number, stated: NodeConfiguration, stream: Stream): NodeSettings {
   const own = { node, options: {} };
   for (const setting of NODE_SETTINGS) {
-    const value = settingAt(stated, pathOf(setting));
-    putSetting(
-      own,
-      setting.field.split('.'),
-      Array.isArray(value) ? intIn(stream, value as unknown as Range) : value,
-    );
+    const value = settingAt(stated, pathOf(setting)) as Range | boolean | number | string | undefined;
+    putSetting(own, setting.field.split('.'), typeof value === 'object' ? intIn(stream, value) : value);
   }
   return own;
 }

@@ -15,8 +15,6 @@ import { declared } from '../../declaration.ts';
 import { Leaders } from '../../tracking/leaders.ts';
 import type { Leadership } from '../../tracking/leaders.ts';
 
-const PREFERENCE_REASONS: readonly string[] = ['preferred'];
-
 /** The properties that {@link preferredLeader} checks. */
 const PREFERRED_LEADER = declared({ tier: 'guarantee', subject: 'preference' }, [
   {
@@ -189,7 +187,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     const leadership = this.leaders.leadership(node);
     const led = leadership === undefined ? -1 : view.localClock(node) - leadership.sinceLocal;
     // A handover for any other reason is left to the property of that feature.
-    const isForPreference = PREFERENCE_REASONS.includes(note.reason);
+    const isForPreference = note.reason === 'preferred';
     if (isForPreference && this.preferred[node] === true)
       this.violate(
         node,
