@@ -118,7 +118,7 @@ it.each([
   ['progress', 'raft.role.', 'round progress.length progress.1.heardAt'],
   ['progress', 'raft.role.progress.2.', 'match next inflight mode incarnation membershipChange'],
   ['status', 'status.', 'syncedAt peers.0.heardAt'],
-  ['status peers reported', 'status.peers.', 'length 1.online 2.online 2.isPreferred'],
+  ['status peers reported', 'status.peers.', 'length 1.online 2.online 2.advertised'],
   ['membership', 'membership.', 'gossip.sequence'],
   ['membership decisions', 'membership.', 'bootstrap'],
   ['membership rumours', 'membership.', 'gossip.entries'],
