@@ -9,8 +9,8 @@ import { MEGABYTE } from './heap.ts';
 
 const CHROMIUM = '/usr/bin/chromium';
 
-/** The run durations at which seed 42 of `swarm` has about 50,000 and 200,000 events. */
-const DURATIONS = ['397s', '29m'];
+/** The run durations at which seed 42 of `swarm` has about 50,000 and 250,000 events. */
+const DURATIONS = ['397s', '36m'];
 
 /** The number of frames for which the timeline is scrolled on each page. */
 const FRAMES = 60;
@@ -42,6 +42,30 @@ const STILL = `new Promise((resolve) => {
 const MOVED_RIGHT = scrollScript(7);
 const MOVED_LEFT = scrollScript(-7);
 
+/** The filters that are entered one after another, as the label of a field and its value. */
+const FILTERS = [
+  ['Search events', 'v'],
+  ['Search events', 'vote granted'],
+  ['Node', 'ctrl2'],
+  ['Search events', ''],
+  ['Message', 'heartbeat'],
+  ['From time', '1:00'],
+];
+
+/** A browser script that enters each filter, and returns the times until their lists are painted. */
+const FILTERED = `(async () => {
+  const times = [];
+  for (const [label, value] of ${JSON.stringify(FILTERS)}) {
+    const field = document.querySelector('.filters [aria-label="' + label + '"]');
+    const start = performance.now();
+    field.value = value;
+    field.dispatchEvent(new Event(field.tagName === 'SELECT' ? 'change' : 'input'));
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    times.push(performance.now() - start);
+  }
+  return times;
+})()`;
+
 /** The size and speed of a run's HTML report. */
 export interface PageSample {
   readonly events: number;
@@ -53,6 +77,8 @@ export interface PageSample {
    * milliseconds.
    */
   readonly frameMs: number;
+  /** The time from the input of the slowest filter until its list is painted, in milliseconds, as a median of rounds. */
+  readonly filterMs: number;
 }
 
 /** The fields of a run's JSON output that this benchmark uses. */
@@ -103,14 +129,16 @@ async function sampleOf(
   const { page } = files;
   const opened: number[] = [];
   const frames: number[] = [];
+  const filters: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
     const tab = await browser.newPage({ viewport: { width: 1280, height: 900 } });
     opened.push(await timeOpening(tab, page));
     frames.push(...(await timeFrames(tab)));
+    filters.push(Math.max(...(await tab.evaluate<number[]>(FILTERED))));
     await tab.close();
   }
   const megabytes = statSync(page).size / MEGABYTE;
-  return { events, megabytes, openMs: median(opened), frameMs: median(frames) };
+  return { events, megabytes, openMs: median(opened), frameMs: median(frames), filterMs: median(filters) };
 }
 
 /** Opens a page, and returns the time until it has painted its run, in milliseconds. */
@@ -148,13 +176,14 @@ function median(values: readonly number[]): number {
 
 /** Formats the page samples as a text table. */
 export function pageTable(samples: readonly PageSample[]): string {
-  const lines = samples.map(({ events, megabytes, openMs, frameMs }) =>
+  const lines = samples.map(({ events, megabytes, openMs, frameMs, filterMs }) =>
     [
       events.toLocaleString('en').padStart(9),
       `${megabytes.toFixed(2)} MB`.padStart(9),
       `${(openMs / 1000).toFixed(2)} s`.padStart(9),
       `${frameMs.toFixed(1)} ms`.padStart(9),
+      `${filterMs.toFixed(0)} ms`.padStart(9),
     ].join(''),
   );
-  return ['   events     page    opens    frame', ...lines].join('\n');
+  return ['   events     page    opens    frame   filter', ...lines].join('\n');
 }

@@ -7,6 +7,8 @@ export interface ChecklistEntry {
   readonly status: ChecklistRow['status'];
   readonly title: string;
   readonly text: string;
+  /** The measure that its figure shows. */
+  readonly measure?: string;
 }
 
 /** The symbol in front of a checklist entry, by status. */
@@ -25,7 +27,12 @@ export function checklistEntries(
     n === 0 ? [] : [{ status, title: formatCount(n, `${more}property`, `${more}properties`), text }];
   const rest = notExercised === 0 ? '' : `, and ${count(notExercised)} not exercised`;
   return [
-    ...rows.map((row) => ({ status: row.status, title: inlineText(row.title), text: textOf(row) })),
+    ...rows.map((row) => ({
+      status: row.status,
+      title: inlineText(row.title),
+      text: textOf(row),
+      ...(row.measure !== undefined && { measure: row.measure }),
+    })),
     ...(held > 0
       ? others(held, 'held', `held${rest}${hint}`)
       : others(notExercised, 'not-exercised', 'not exercised: the situation did not arise')),

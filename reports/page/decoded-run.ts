@@ -1,6 +1,6 @@
 import { ByteReader } from './encoding/byte-reader.ts';
 import { textNumber } from './encoding/text-codes.ts';
-import { COLUMNS, EVENT_KINDS } from './page-data.ts';
+import { COLUMNS, EVENT_KINDS, channelKey } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageNode, PageRun } from './page-data.ts';
 import { readHistory } from './decoded-state.ts';
 import type { ValueHistory } from './decoded-state.ts';
@@ -34,6 +34,12 @@ export interface DecodedRun {
   readonly story: NonNullable<PageHead['story']>;
   readonly logs: NonNullable<PageHead['logs']>;
   readonly faults: readonly PageFault[];
+  readonly peaks: NonNullable<PageHead['peaks']>;
+  readonly messageKinds: readonly string[];
+  /** By event: the position of the kind of its message in `messageKinds`, or −1 if it receives none. */
+  readonly messageOf: Int32Array;
+  /** Returns the history that has the fields of an event's message, at that event. Null if it receives none. */
+  fieldsOf(n: number): ValueHistory | null;
   readonly eventCount: number;
   readonly statesUntil: number;
   readonly times: Float64Array;
@@ -43,9 +49,10 @@ export interface DecodedRun {
   readonly causes: Int32Array;
   /** The state history of each node, by node index. */
   readonly states: readonly ValueHistory[];
-  /** All texts that describe events. `textsOf` returns indexes into this list. */
+  /** All texts that describe events. */
   readonly texts: readonly string[];
-  textsOf(n: number): readonly number[];
+  /** Returns whether one of an event's texts is marked in a list that is parallel to `texts`. */
+  hasText(n: number, marked: readonly boolean[]): boolean;
   /** Returns the indexes of the nodes to which an event sent a message that was lost. */
   lostOf(n: number): readonly number[];
   event(n: number): PageEvent;
@@ -83,6 +90,10 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
   const fromOf = new Int16Array(eventCount + 1);
   const causes = new Int32Array(eventCount + 1);
   const textOf = new Int32Array(eventCount + 1);
+  const messageOf = new Int32Array(eventCount + 1).fill(-1);
+  const channelOf = (n: number): string =>
+    channelKey((messageOf[n] ?? -1) + 1, fromOf[n] ?? -1, nodeOf[n] ?? -1);
+  const channels = new Set<string>();
   const effects: number[][] = [[]];
   const lost: number[][] = [[]];
   let known = 0;
@@ -103,8 +114,13 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     textOf[n] = nextText('text');
     effects.push(Array.from({ length: next('effects') }, () => nextText('effects')));
     lost.push(Array.from({ length: next('lost') }, () => next('lost') - 1));
+    messageOf[n] = next('message') - 1;
+    if (messageOf[n] !== -1) channels.add(channelOf(n));
   }
   const text = (number: number | undefined): string => texts[number ?? -1] ?? '';
+  const nextHistory = (): ValueHistory => readHistory(columns.changes, columns.codes, values, times);
+  const states = nodes.map(nextHistory);
+  const histories = new Map([...channels].map((key) => [key, nextHistory()]));
   return {
     run: head.run,
     nodes,
@@ -120,9 +136,14 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     nodeOf,
     fromOf,
     causes,
-    states: nodes.map(() => readHistory(columns.changes, columns.codes, values, times)),
+    states,
+    peaks: head.peaks ?? [],
+    messageKinds: head.messageKinds,
+    messageOf,
+    fieldsOf: (n) => histories.get(channelOf(n)) ?? null,
     texts,
-    textsOf: (n) => [textOf[n] ?? 0, ...(effects[n] ?? [])],
+    hasText: (n, marked) =>
+      marked[textOf[n] ?? 0] === true || effects[n]?.some((each) => marked[each]) === true,
     lostOf: (n) => lost[n] ?? [],
     event: (n) => ({
       n,

@@ -133,3 +133,23 @@ export function factsAt(node: ValueHistory, event: number): ReadonlyMap<string, 
   }
   return found;
 }
+
+/** A scalar that an event has changed. Null stands for one that does not exist. */
+export interface ValueChange {
+  readonly path: readonly string[];
+  readonly was: string | null;
+  readonly is: string | null;
+}
+
+/** Returns the scalars within a value that an event has changed. A part that it has added or removed counts as one. */
+export function changesAt(
+  value: ValueHistory,
+  event: number,
+  path: readonly string[] = [],
+): readonly ValueChange[] {
+  if (value.events[changeAt(value, event)] !== event)
+    return existsAt(value, event)
+      ? value.parts.flatMap((part) => changesAt(part, event, [...path, part.key]))
+      : [];
+  return [{ path, was: briefAt(value, event - 1), is: briefAt(value, event) }];
+}

@@ -1,4 +1,5 @@
 import type { FailureShare, Finding, Micros, ReportFormatters } from '../../sim/index.ts';
+import type { Peak } from '../../sim/checks/property/measure.ts';
 import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { FieldChange } from '../failure/subsystem-history.ts';
@@ -13,6 +14,8 @@ export interface PageRun {
   readonly role: 'found' | 'shrunk';
   readonly scenario: string;
   readonly seed: number | string;
+  /** For a shrunk run: the run that it was shrunk from, which its page may lack. */
+  readonly original?: { readonly scenario: string; readonly seed: number | string };
   readonly verdict: Outcome;
   readonly hash: string;
   readonly virtualMicros: Micros;
@@ -154,6 +157,10 @@ export interface PageHead {
   readonly values: readonly string[];
   /** Absent if nothing was logged. */
   readonly logs?: PageLogs;
+  /** The kinds of message. The column `message` has the position of an event's kind plus 1, or 0 if it receives none. */
+  readonly messageKinds: readonly string[];
+  /** The highest observation of each measure. Absent if the run was not repeated. */
+  readonly peaks?: readonly Peak[];
   readonly eventCount: number;
   /** The number of the last event whose states were recorded. Absent if all were. */
   readonly statesUntil?: number;
@@ -182,12 +189,17 @@ export const EVENT_KINDS = [
  */
 export type EventKind = (typeof EVENT_KINDS)[number];
 
+/** Identifies the messages of one kind from one node to another, whose fields share a history. */
+export function channelKey(kind: number, from: number, to: number): string {
+  return `${kind} ${from} ${to}`;
+}
+
 /**
- * The names of the numeric columns in storage order: first those of the events, then those of the state
- * histories.
+ * The names of the numeric columns in storage order: first those of the events, then the histories of the states
+ * and of the messages.
  */
 export const COLUMNS = [
-  ...(['kind', 'time', 'cause', 'node', 'from', 'text', 'effects', 'lost'] as const),
+  ...(['kind', 'time', 'cause', 'node', 'from', 'text', 'effects', 'lost', 'message'] as const),
   ...(['changes', 'codes'] as const),
 ] as const;
 

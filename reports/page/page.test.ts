@@ -7,7 +7,7 @@ import type { DecodedRun } from './decoded-run.ts';
 import { plainAt, valueAt } from './decoded-state.ts';
 import { effectsOfEvent, inFlight } from './event-effects.ts';
 import { fromBase85 } from './encoding/base85.ts';
-import { eventsWith } from './event-search.ts';
+import { NO_FILTER, filteredEvents } from './event-filter.ts';
 import type { PageRun } from './page-data.ts';
 import { pageFile, withRun } from './page-file.ts';
 import { RunRecorder } from './run-recorder.ts';
@@ -120,7 +120,7 @@ describe('the HTML report of a run', () => {
     const [, bob] = run.states;
     if (bob === undefined) throw new Error('bob has no states');
     const second = valueAt(bob, ['state', 'heard', '1']);
-    const heard = eventsWith(run, 'bob receives two from ann').at(-1) ?? 0;
+    const heard = filteredEvents(run, { ...NO_FILTER, words: 'bob receives two from ann' }).at(-1) ?? 0;
     expect([heard - 1, heard, run.eventCount].map((event) => plainAt(second, event))).toEqual([
       null,
       'two',

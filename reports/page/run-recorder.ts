@@ -9,6 +9,7 @@ import type {
   Watch,
   WorldView,
 } from '../../sim/index.ts';
+import type { Peak } from '../../sim/checks/property/measure.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { describeEffects, describeWithEffects } from '../failure/described-event.ts';
 import type { SubsystemStates } from '../failure/subsystem-history.ts';
@@ -21,6 +22,7 @@ import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';
 import { FaultSpans } from './fault-spans.ts';
 import { LogRecorder } from './log-recorder.ts';
+import { MessageRecorder } from './message-recorder.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageMark, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
@@ -48,6 +50,8 @@ export interface RecordedRun {
 export class RunRecorder<T extends ProcessTypes> {
   /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
+  /** Whether the fields of messages are recorded. Those of programs are raw bytes, in which secrets cannot be replaced. */
+  hasMessageFields = false;
   private readonly formatters: ReportFormatters;
   private readonly vocabulary: Vocabulary;
   private readonly states: SubsystemStates | null;
@@ -55,6 +59,7 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly texts = new StringTable();
   private readonly values = new StringTable();
   private readonly logs = new LogRecorder();
+  private readonly messages = new MessageRecorder(this.values);
   private readonly columns = Object.fromEntries(COLUMNS.map((name) => [name, new ByteWriter()])) as Readonly<
     Record<Column, ByteWriter>
   >;
@@ -123,6 +128,10 @@ export class RunRecorder<T extends ProcessTypes> {
     const lost = effects.filter(isLost);
     columns.lost.number(lost.length);
     for (const effect of lost) columns.lost.number(this.positionOf(effect['send']) + 1);
+    const withFields = this.hasMessageFields && this.statesUntil === null;
+    columns.message.number(
+      this.messages.add(event, this.positionOf(event['from']), this.positionOf(node), withFields),
+    );
     this.addFault(event, effects);
     this.faultSpans.add(event);
     for (const { note } of effects)
@@ -132,13 +141,14 @@ export class RunRecorder<T extends ProcessTypes> {
   }
 
   /** Returns the recorded events and states, encoded for the page. */
-  finish(): RecordedRun {
+  finish(peaks?: readonly Peak[]): RecordedRun {
     const { changes, codes } = this.columns;
     const nodes = this.nodes();
     const story = this.storyteller.story();
     const logs = this.logs.finish();
     for (const node of nodes.keys())
       (this.histories[node] ?? new StateHistory(this.values)).write(changes, codes, this.times);
+    this.messages.write(changes, codes, this.times);
     return {
       head: {
         nodes,
@@ -149,6 +159,8 @@ export class RunRecorder<T extends ProcessTypes> {
         texts: this.texts.texts,
         values: this.values.texts,
         ...(logs.lines.length === 0 ? {} : { logs }),
+        messageKinds: this.messages.kinds.texts,
+        ...(peaks && { peaks }),
         eventCount: this.times.length - 1,
         ...(this.view === null ? { statesUntil: 0 } : {}),
         ...(this.statesUntil === null ? {} : { statesUntil: this.statesUntil }),
@@ -227,7 +239,7 @@ export class RunRecorder<T extends ProcessTypes> {
       for (let node = 0; node < view.nodeCount; node += 1) stepped.add(node);
     }
     if (stepped.size === 0) return;
-    let changes = 0;
+    let { changes } = this.messages;
     for (const node of stepped) this.recordNode(view, node, event);
     for (const history of this.histories) changes += history.changes;
     if (changes > MAX_CHANGES) this.statesUntil = event;

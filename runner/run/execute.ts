@@ -90,6 +90,8 @@ export interface Execution {
    * gets its own report.
    */
   readonly joins?: string;
+  /** For a shrunk run, the run that it was shrunk from. */
+  readonly original?: { readonly scenario: string; readonly seed: Seed };
   /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
   /** The time limit for analysing a violation, in milliseconds. Default: 30 seconds. */
@@ -271,10 +273,13 @@ async function writePage(
 ): Promise<Pick<RunFiles, 'page'>> {
   if (traced?.recorded === undefined) return {};
   const { recorded } = traced;
-  const { host, joins, nearestPass } = execution;
+  const { host, joins, original, nearestPass } = execution;
   const page = joins ?? fileOf(report, execution, 'report.html');
   const path = resolve(host.directory, page);
-  const paged = pageRunOf(report, context, joins === undefined ? 'found' : 'shrunk');
+  const paged = {
+    ...pageRunOf(report, context, joins === undefined ? 'found' : 'shrunk'),
+    ...(original && { original }),
+  };
   const run =
     nearestPass !== undefined && isRelevantDivergence(nearestPass, context?.chain ?? [])
       ? { ...paged, nearestPass }

@@ -83,7 +83,10 @@ export function preparedRun<T extends ProcessTypes>(
           onEvent(shown);
           last = shown;
         };
-        const { world, outcome } = await runWithTrace(run.spec(), header, onLine, emit, (spec) =>
+        const untraced = run.spec();
+        if (recorder !== null)
+          recorder.hasMessageFields = !untraced.system.nodes.some(({ process }) => isSettling(process));
+        const { world, outcome } = await runWithTrace(untraced, header, onLine, emit, (spec) =>
           runWorld(run, spec, true, yieldNow, ...watches),
         );
         const { violation } = outcome.result;
@@ -110,7 +113,7 @@ export function preparedRun<T extends ProcessTypes>(
                     brief === undefined ? yieldWithinLimit : null,
                   )),
                 },
-          ...(recorder === null ? {} : { recorded: recorder.finish() }),
+          ...(recorder === null ? {} : { recorded: recorder.finish(world.peaks()) }),
         };
       }),
     goroutinesAt: (at, yieldNow) => guarded(() => goroutinesAt(run.spec(), at, yieldNow)),

@@ -135,6 +135,7 @@ export async function writeShrunk(
     out: options.out,
     directory: joinPath(directory, 'shrunk'),
     joins: joinPath(directory, 'report.html'),
+    original: { scenario: original.name, seed: original.seed },
     ...(nearestPass === undefined ? {} : { nearestPass }),
     trace: true,
     watched: false,

@@ -1,6 +1,6 @@
 import type { Micros } from '../primitives/clock/micros.ts';
 import { shareOf } from '../checks/property/measure.ts';
-import type { Measure, MeasuredSoFar, Observation } from '../checks/property/measure.ts';
+import type { Measure, MeasuredSoFar, Observation, Peak } from '../checks/property/measure.ts';
 import { summarise } from '../checks/property/summary.ts';
 
 /** The observations of one measure. */
@@ -8,6 +8,8 @@ interface Series {
   readonly values: number[];
   lowest: Observation;
   highest: Observation;
+  /** The true time at which the highest observation ended. */
+  peakAt: Micros;
   open?: Observation;
 }
 
@@ -23,15 +25,20 @@ export class MeasureLog {
   }
 
   /** See {@link Reporter.measure}. */
-  observe(name: string, value: number, isOpen = false): void {
+  observe(name: string, value: number, isOpen = false, endedAt = this.clock.now): void {
     const { now: at, events: event } = this.clock;
     const observation: Observation = isOpen ? { value, at, event, isOpen } : { value, at, event };
-    const series = this.series.get(name) ?? { values: [], lowest: observation, highest: observation };
+    const series = this.series.get(name) ?? {
+      values: [],
+      lowest: observation,
+      highest: observation,
+      peakAt: endedAt,
+    };
     this.series.set(name, series);
     series.values.push(value);
     if (isOpen) series.open = observation;
     if (value < series.lowest.value) series.lowest = observation;
-    if (value > series.highest.value) series.highest = observation;
+    if (value > series.highest.value) [series.highest, series.peakAt] = [observation, endedAt];
     this.listeners.get(name)?.(observation);
   }
 
@@ -57,6 +64,15 @@ export class MeasureLog {
   /** The individual observations of each measure, by name. Of a share, only the counts are kept. */
   get observed(): ReadonlyMap<string, readonly number[]> {
     return new Map([...this.series].map(([name, { values }]) => [name, values]));
+  }
+
+  /** The highest observation of each measure, and the true time at which it ended. */
+  get peaks(): readonly Peak[] {
+    return [...this.series].map(([measure, { highest, peakAt }]) => ({
+      measure,
+      value: highest.value,
+      at: peakAt,
+    }));
   }
 
   /** See {@link Reporter.measured}. */

@@ -214,6 +214,10 @@ export class PropertyChecker<T extends ProcessTypes> {
     return this.measureLog.observed;
   }
 
+  get peaks(): MeasureLog['peaks'] {
+    return this.measureLog.peaks;
+  }
+
   /** Returns the summary of each measure, sorted by name. */
   measures(): Record<string, Measure> {
     return this.measureLog.summaries();
@@ -324,7 +328,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       violate: (property, detail) => {
         this.recordViolation(property, detail);
       },
-      measure: (name, value) => this.measureLog.observe(name, value),
+      measure: (name, value, endedAt) => this.measureLog.observe(name, value, false, endedAt),
       measureOpen: (name, soFar) => this.measureLog.observe(name, soFar, true),
       share: (name, right, n) => this.measureLog.count(name, right, n),
       onMeasure: (name, listener) => this.measureLog.listen(name, listener),

@@ -356,6 +356,11 @@ export class World<T extends ProcessTypes> {
     return this.checker.observed;
   }
 
+  /** Returns the highest observation of each measure, with its time. */
+  peaks(): PropertyChecker<T>['peaks'] {
+    return this.checker.peaks;
+  }
+
   private injectPlanned(event: WorldEvent<T>): boolean {
     const position = event.number;
     const { chaos } = this.spec.span;

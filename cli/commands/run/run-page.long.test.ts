@@ -149,6 +149,44 @@ describe('the HTML report of a run in a browser', () => {
     expect(await event(page)).toBe(1);
   });
 
+  it.each([1280, 400])('filters by keyboard, and keeps the details in view, at %i px', async (width) => {
+    writeFileSync(join(directory, 'faults.yaml'), FAULTS);
+    const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
+    await page.setViewportSize({ width, height: 800 });
+    await page.keyboard.press('/');
+    for (const choice of ['ctrl2', 'deliver', 'heartbeat']) {
+      await page.keyboard.press('Tab');
+      await page.keyboard.type(choice);
+    }
+    await page.keyboard.press('Shift+Tab');
+    await page.locator('.rows').press('End');
+    expect(new Set(await page.locator('.rows b').allInnerTexts())).toEqual(new Set(['ctrl2']));
+    expect(await page.locator('.fields').innerText()).toMatch(/kind\s+heartbeat/);
+    for (const part of ['canvas', '.rows [aria-selected=true]', '.details h2']) {
+      const { y = NaN, height = NaN } = (await page.locator(part).boundingBox()) ?? {};
+      expect(y >= 0 && y + height <= 800, `${part} is at ${y}`).toBe(true);
+    }
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
+    expect(errors).toEqual([]);
+  });
+
+  it('leads from a figure to its event, from where Back returns to the earlier zoom', async () => {
+    writeFileSync(join(directory, 'faults.yaml'), FAULTS);
+    const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
+    await page.keyboard.press('+');
+    await page.waitForURL(/zoom=/);
+    const shown = async (): Promise<object> => [await event(page), await page.locator('.axis').innerText()];
+    const before = await shown();
+    await page.locator('.checklist li', { hasText: 'status' }).locator('.peak').click();
+    expect(await page.locator('.details').innerText()).toMatch(/online|offline/);
+    expect(await shown()).not.toEqual(before);
+    await page.evaluate('history.back()');
+    await expect.poll(shown).toEqual(before);
+    await page.reload();
+    await expect.poll(shown).toEqual(before);
+    expect(errors).toEqual([]);
+  });
+
   it('starts a passing run with its checklist and a timeline whose faults have labels', async () => {
     writeFileSync(join(directory, 'faults.yaml'), FAULTS);
     const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
@@ -159,7 +197,6 @@ describe('the HTML report of a run in a browser', () => {
     const top = async (selector: string): Promise<number> =>
       (await page.locator(selector).boundingBox())?.y ?? NaN;
     expect(await top('canvas')).toBeLessThan(400);
-    expect(await top('canvas')).toBeLessThan(await top('.details'));
     const labels = page.locator('.fault-labels button');
     expect(await labels.allInnerTexts()).toEqual(['isolation', 'crash']);
     await labels.last().click();
@@ -198,7 +235,7 @@ describe('the HTML report of a run in a browser', () => {
     writeFileSync(join(directory, 'markup.ts'), MODULE);
     const { page, errors } = await opened(['--system', './markup.ts', '--seed', '1', '--no-shrink']);
     expect(await page.locator('h1').innerText()).toContain('<img src=x');
-    expect(await page.locator('.tree').innerText()).toContain('<img src=x');
+    expect(await page.locator('.states .tree').innerText()).toContain('<img src=x');
     expect(await page.locator('img').count()).toBe(0);
     expect(await page.title()).not.toBe('run');
     const width = await page.evaluate<number>('document.documentElement.scrollWidth');

@@ -30,7 +30,7 @@ it('shows the seeds, the failures with links to their pages, and measures with t
   expect(text.match(/<\/style>/g)).toHaveLength(1);
   expect(text).not.toContain('<script');
   expect(text).toContain('href="to reports&#47;out&#47;x-2&#47;report.html">seed 2</a>');
-  expect(text).toContain('<span>seed 3</span>');
+  expect(text).toContain('<summary>seed 3</summary><code>npm run sim -- --seed 3 ');
   expect(text.match(/<(?:i|a)(?: class="violated")? title="\d[^>]*>/g)).toHaveLength(3);
   expect(text).toMatch(/Failover <code>failoverMs<\/code><\/td><td>6<\/td>.*<b class="held">3 s/);
 });
@@ -178,7 +178,7 @@ describe('the sections of the page', () => {
 
   it('lists the first 50 seeds of each kind of failure', () => {
     const seeds = Array.from({ length: 51 }, (_, at) => `seed ${at + 1}`);
-    expect(found(sampleCampaign(`a${'b'.repeat(52)}`), /(?<=<span>)seed \d+|and \d+ more/g)).toEqual([
+    expect(found(sampleCampaign(`a${'b'.repeat(52)}`), /(?<=<summary>)seed \d+|and \d+ more/g)).toEqual([
       ...seeds,
       'and 2 more',
     ]);

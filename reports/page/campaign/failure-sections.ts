@@ -30,22 +30,23 @@ export function failureCards(
 ): string[] {
   return summary.kinds.flatMap(({ signature, property, failures: times }) => {
     const alike = summary.failures.filter(({ violation }) => signatureOf(violation) === signature);
-    const [first] = alike;
+    // All of a card is about one failure.
+    const first = alike.find((failure) => failure.shrunk !== undefined) ?? alike[0];
     if (first === undefined) return [];
-    const { seed, shrunk } = alike.find((failure) => failure.shrunk !== undefined) ?? first;
-    const links = alike.slice(0, MAX_SEED_LINKS).map((failure) => seedLink(failure, linkTo));
+    const { seed, shrunk } = first;
+    const links = alike.slice(0, MAX_SEED_LINKS).map((failure) => seedLink(failure, rerun, linkTo));
     const more = times > links.length ? [`and ${count(times - links.length)} more`] : [];
     const { title: crossed } = crossOf(first.violation, properties);
     const title = crossed === property ? property : `${crossed} › ${property}`;
     return [
       '<article>',
       `<h3>${escapeHtml(title)} <small>${formatCount(times, 'failure')}</small></h3>`,
-      `<p>${escapeHtml(violationTexts(first.violation).message)}</p>`,
+      `<p>${escapeHtml(`Seed ${seed}: ${violationTexts(first.violation).message}`)}</p>`,
       `<p class="soft">${escapeHtml(summary.sentences.get(property) ?? '')}</p>`,
       ...(shrunk === undefined
         ? []
         : [`<p class="soft">${escapeHtml(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
-      `<p class="links">${[...links, ...more].join(' ')}</p>`,
+      `<div class="links">${[...links, ...more].join(' ')}</div>`,
       `<code>${escapeHtml(runCommand(first.seed, rerun))}</code>`,
       ...(summary.accepted === null ? [] : [`<p><code>${escapeHtml(acceptEntry(signature))}</code></p>`]),
       '</article>',
@@ -76,10 +77,13 @@ export function seedGrid({ seeds, failures, failed, accepted }: CampaignSummary,
   return [`<p class="legend">${legend.join(' ')}</p>`, `<div class="seeds">${cells.join('')}</div>`];
 }
 
-function seedLink(failure: CampaignFailure, linkTo: LinkTo): string {
+/** A seed leads to its run's page, or else to the command that writes that. */
+function seedLink(failure: CampaignFailure, rerun: Rerun, linkTo: LinkTo): string {
   const page = pageOf(failure);
   const seed = escapeHtml(`seed ${failure.seed}`);
-  return page === undefined ? `<span>${seed}</span>` : `<a href="${escapeHtml(linkTo(page))}">${seed}</a>`;
+  return page === undefined
+    ? `<details><summary>${seed}</summary><code>${escapeHtml(runCommand(failure.seed, rerun))}</code></details>`
+    : `<a href="${escapeHtml(linkTo(page))}">${seed}</a>`;
 }
 
 function pageOf({ shrunk, files }: CampaignFailure): string | undefined {

@@ -33,6 +33,7 @@ export function record(events: readonly ScriptedEvent[], formatters: ReportForma
     isPaused: (node: number) => pausedNodes.includes(name(node)),
   };
   const recorder = new RunRecorder(formatters);
+  recorder.hasMessageFields = true;
   recorder.watch(view as WorldView<ProcessTypes>, { wakeAt: () => undefined });
   const traced = [
     ...withCauses(

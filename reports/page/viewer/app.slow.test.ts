@@ -72,7 +72,7 @@ describe('the viewer', () => {
   it('explains a failure with its shrunk run', async () => {
     const page = await Page.open(BOTH_RUNS);
     await expect(
-      page.outline('.headline, .explanation, .run > header, .states.focused > details'),
+      page.outline('.headline, .details, .sequence, .states.focused > details'),
     ).toMatchFileSnapshot('golden/shrunk.txt');
     await page.click('.command button');
     expect(page.clipboard).toBe(SHRUNK.replay);
@@ -90,8 +90,8 @@ describe('the viewer', () => {
       ELECTION,
       '#event=6',
     );
-    await expect(page.outline('.headline, .states')).toMatchFileSnapshot('golden/passed.txt');
-    expect(page.all('.explanation, .violation, .overview .end')).toEqual([]);
+    await expect(page.outline('.headline, .details, .states')).toMatchFileSnapshot('golden/passed.txt');
+    expect(page.all('.sequence, .violation, .overview .end')).toEqual([]);
     expect(await page.press('ArrowUp')).toBe(false);
     expect(await page.press('ArrowDown')).toBe(false);
   });
@@ -206,10 +206,6 @@ describe('the selection', () => {
 
   it('follows the URL if it names an event', async () => {
     const page = await openRun(PASSED, ELECTION, '#event=3');
-    for (const hash of ['#event=0', '#event=16', '#event=1.5', '#run=shrunk&event=1', '']) {
-      await page.navigate(hash);
-      expect(page.selected, hash).toBe(3);
-    }
     for (const [event, disabled] of [
       [1, '←'],
       [15, '→'],
@@ -220,6 +216,11 @@ describe('the selection', () => {
     }
   });
 
+  it('says so if the URL names an event that the run lacks', async () => {
+    const page = await openRun(PASSED, ELECTION, '#event=16');
+    expect(page.texts('[role=alert]')).toEqual(['This run has no event "16".']);
+  });
+
   it('is in one run at a time, the shrunk one first', async () => {
     const page = await Page.open(BOTH_RUNS);
     const shown = (): object => ({
@@ -227,9 +228,9 @@ describe('the selection', () => {
       steps: page.all('.diagram li').length,
       waits: page.all('.waits').length,
     });
-    expect(shown()).toEqual({ chosen: 'Shrunk run: 1 fault', steps: 3, waits: 0 });
+    expect(shown()).toEqual({ chosen: 'Shrunk run: 1 planned fault', steps: 3, waits: 0 });
     await page.click('.choice button', 'Original');
-    expect(shown()).toEqual({ chosen: 'Original run: 2 faults', steps: 6, waits: 1 });
+    expect(shown()).toEqual({ chosen: 'Original run: 2 planned faults', steps: 6, waits: 1 });
     expect(page.location.hash).toBe('#run=found&event=15');
   });
 
@@ -249,34 +250,50 @@ describe('the selection', () => {
     );
     expect(page.selected).toBe(3);
   });
+});
 
-  it('cycles through the matches of a search, which disables the shortcuts until Escape', async () => {
+describe('the list of events', () => {
+  const enter = async (page: Page, label: string, value: string): Promise<string[]> => {
+    const field = Object.assign(page.find(`.filters [aria-label="${label}"]`), { value });
+    await page.fire(field, field.tagName === 'SELECT' ? 'change' : 'input');
+    return page.all('.rows p').map(({ id }) => id.replace('event-', ''));
+  };
+
+  it('is narrowed by each filter, all of which the URL holds', async () => {
+    const page = await openRun(PASSED, ELECTION, '#event=1');
+    expect(await enter(page, 'Search events', 'BOB  yes')).toEqual(['6', '7', '14', '15']);
+    expect(await enter(page, 'Node', 'bob')).toEqual(['6', '14']);
+    expect(await enter(page, 'From time', '0:00.5')).toEqual(['14']);
+    expect(await enter(page, 'Event', 'timer')).toEqual([]);
+    expect(page.location.hash).toBe('#event=1&node=bob&kind=timer&from=0%3A00.5&words=BOB++yes');
+  });
+
+  it('cycles through the listed events, while the shortcuts are off until Escape', async () => {
     const page = await openRun(PASSED, ELECTION, '#event=8');
-    const search = async (value: string): Promise<string[]> => {
-      await page.fire(Object.assign(page.find('input'), { value }), 'input');
-      return page.texts('output');
-    };
     await page.press('/');
-    expect(await search(' ')).toEqual([]);
-    expect(await search('nothing')).toEqual(['0']);
-    await page.fire('form', 'submit');
-    expect(await search('BOB  yes')).toEqual(['4']);
+    await enter(page, 'Search events', 'bob yes');
     for (const [event, position] of [
-      [14, '3 of 4'],
-      [15, '4 of 4'],
-      [6, '1 of 4'],
+      [14, '3 of 4 events'],
+      [15, '4 of 4 events'],
+      [6, '1 of 4 events'],
     ]) {
-      await page.fire('form', 'submit');
+      await page.press('Enter');
       expect(page.selected).toBe(event);
       expect(page.texts('output')).toEqual([position]);
     }
     for (const event of [15, 14, 7]) {
-      expect(await page.press('Enter', { shiftKey: true })).toBe(true);
+      await page.press('Enter', { shiftKey: true });
       expect(page.selected).toEqual(event);
     }
-    expect(await page.press('Enter')).toBe(false);
-    expect(await page.press('Home', { shiftKey: true })).toBe(false);
+    expect(await page.press('Home')).toBe(false);
     await page.press('Escape');
     expect(await page.press('Home')).toBe(true);
+  });
+
+  it('shows the fields of the selected message', async () => {
+    const ask = (ms: number, message: object) => ({ ...deliver(ms, 'ann', 'bob', 'ask'), message });
+    const messages = [ask(1, { kind: 'ask', term: 4, why: 'late' }), ask(2, { kind: 'ask', term: 5 })];
+    const page = await openRun(PASSED, record(messages), '#event=2');
+    expect(page.texts('.fields li')).toEqual(['kind ask', 'term 5']);
   });
 });

@@ -5,6 +5,7 @@ import type { DecodedRun, PageEvent } from '../decoded-run.ts';
 import { factsAt, hasFormattedFields } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { Command } from './command.tsx';
+import { MessageFields, StateChanges } from './event-values.tsx';
 
 /** The kinds of events that belong to a step, at which a debugger can stop. */
 const STEPS: ReadonlySet<string> = new Set(['start', 'deliver', 'request', 'timer', 'durable']);
@@ -30,7 +31,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
   const event = run.event(n);
   const effects = effectsOfEvent(run, n);
   return (
-    <section class="details" aria-label="Selected event">
+    <section class="details" tabIndex={0} aria-label="Selected event">
       <header>
         <h2>
           {event.kind === 'deadline' ? (
@@ -78,6 +79,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
           ))}
         </ul>
       )}
+      <MessageFields run={run} event={n} />
       <Comparison run={run} event={event} />
       {(event.cause > 0 || effects.length > 0) && (
         <dl class="links">
@@ -104,6 +106,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
           )}
         </dl>
       )}
+      <StateChanges run={run} event={n} />
       {run.run.debug !== undefined && STEPS.has(event.kind) && <Command text={`${run.run.debug} ${n}`} />}
     </section>
   );

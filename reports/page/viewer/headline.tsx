@@ -5,6 +5,7 @@ import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 import { Command } from './command.tsx';
+import { PeakLink, Peaks } from './peaks.tsx';
 import { WithCode } from './with-code.tsx';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
 
@@ -20,11 +21,16 @@ interface Runs {
   readonly show: (role: string) => void;
 }
 
+/** A function that selects an event. */
+interface Linked {
+  readonly select: (event: number) => void;
+}
+
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
-export function Headline({ runs, shown, show }: Runs): JSX.Element {
+export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Element {
   const { run, eventCount } = shown;
   const { violation } = run;
-  const { scenario, seed } = runs.get('found')?.run ?? run;
+  const { scenario, seed } = runs.get('found')?.run ?? run.original ?? run;
   const name = `${scenario}, seed ${seed}`;
   if (violation === null) {
     return (
@@ -36,10 +42,11 @@ export function Headline({ runs, shown, show }: Runs): JSX.Element {
             {formatCount(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
           </span>
         </div>
-        <Checklist run={run} />
+        <Checklist run={shown} select={select} />
         <div class="context">
           <Facts run={run} />
           <Findings run={run} />
+          <Peaks run={shown} select={select} />
           <Commands run={run} />
         </div>
       </header>
@@ -52,7 +59,9 @@ export function Headline({ runs, shown, show }: Runs): JSX.Element {
         <strong class="violated">✗ Violated</strong>{' '}
         <strong>{headline === undefined ? property : `${headline} › ${property}`}</strong> <span>{name}</span>{' '}
         {runs.size > 1 && <RunChoice runs={runs} shown={shown} show={show} />}{' '}
-        <span>found {whenFound(shown)}</span>
+        <span>
+          {runs.size === 1 && run.role === 'shrunk' ? 'shrunk, and ' : ''}found {whenFound(shown)}
+        </span>
       </p>
       <h1>
         <WithCode text={message} />
@@ -93,6 +102,7 @@ export function Headline({ runs, shown, show }: Runs): JSX.Element {
       <div class="context">
         <Facts run={run} />
         <Findings run={run} />
+        <Peaks run={shown} select={select} />
         <Commands run={run} />
       </div>
     </header>
@@ -105,17 +115,18 @@ function Badge({ run: { verdict } }: { readonly run: PageRun }): JSX.Element {
   return <strong class={verdict === 'passed' ? verdict : status}>{text}</strong>;
 }
 
-function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Element | null {
+function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.Element | null {
+  const { checklist } = run.run;
   return checklist.length === 0 ? null : (
     <ul class="checklist" aria-label="Properties">
-      {checklist.map(({ status, title, text }) => (
+      {checklist.map(({ status, title, text, measure }) => (
         <li key={`${status} ${title}`}>
           <span class={status} role="img" aria-label={status}>
             {STATUS_MARKS[status]}
           </span>
           <b>{title}</b>
           <span>
-            <WithCode text={text} />
+            <WithCode text={text} /> <PeakLink run={run} measure={measure} select={select} isShort />
           </span>
         </li>
       ))}
@@ -165,7 +176,7 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
 function RunChoice({ runs, shown, show }: Runs): JSX.Element {
   const buttons = RUN_NAMES.map(([role, name]) => (
     <button key={role} type="button" aria-pressed={role === shown.run.role} onClick={() => show(role)}>
-      {`${name}: ${formatCount(runs.get(role)?.run.faultCount ?? 0, 'fault')}`}
+      {`${name}: ${formatCount(runs.get(role)?.run.faultCount ?? 0, 'planned fault')}`}
     </button>
   ));
   return (

@@ -2,13 +2,13 @@ import type { JSX } from 'preact';
 
 const KEYS = [
   ['← →', 'previous, next event'],
-  ['↑ ↓', 'step of the diagram'],
+  ['↑ ↓', 'event of the list, or step of the diagram'],
   ['[ ]', 'event at the same node'],
   ['p n', 'change of the selected field or node'],
   ['c', 'cause of the event'],
   ['e', 'first effect of the event'],
   ['+ − 0', 'zoom in, out, whole run'],
-  ['/', 'search'],
+  ['/ l d', 'search, list, details'],
   ['Home End', 'first, last event'],
 ] as const;
 

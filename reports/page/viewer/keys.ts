@@ -3,12 +3,11 @@ import { changeAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import type { Story } from '../story.ts';
-import type { Selection } from './selection.ts';
 
 /** The page state that keyboard navigation reads and changes. */
 interface NavigationState {
   readonly run: DecodedRun;
-  readonly selection: Selection;
+  readonly event: number;
   readonly story: Story | null;
   /** The node whose states are shown. */
   readonly node: number;
@@ -17,14 +16,27 @@ interface NavigationState {
   select(event: number): void;
 }
 
+/** The elements to which a key moves the focus. */
+const PANES: Readonly<Partial<Record<string, string>>> = {
+  '/': 'input[type=search]',
+  l: '.rows',
+  d: '.details',
+};
+
+/** Returns whether a key goes to a field of the filter. */
+export function isTyping({ target }: KeyboardEvent): boolean {
+  return target instanceof HTMLInputElement || target instanceof HTMLSelectElement;
+}
+
 /** Adds the keyboard shortcuts, and returns a function that removes them. */
 export function listenToKeys(moment: NavigationState): () => void {
   const onKey = (pressed: KeyboardEvent): void => {
-    const { target, key } = pressed;
+    const { key } = pressed;
     if (pressed.ctrlKey || pressed.metaKey || pressed.altKey) return;
-    if (target instanceof HTMLInputElement) return;
-    if (key === '/') {
-      document.querySelector<HTMLInputElement>('input[type=search]')?.focus();
+    if (isTyping(pressed)) return;
+    const pane = PANES[key];
+    if (pane !== undefined) {
+      document.querySelector<HTMLElement>(pane)?.focus();
       pressed.preventDefault();
       return;
     }
@@ -43,8 +55,7 @@ export function listenToKeys(moment: NavigationState): () => void {
  * Returns the event that a key navigates to: 0 if there is none in that direction, or null if the key is not
  * a shortcut.
  */
-function eventFor(key: string, { run, selection, story, node, field }: NavigationState): number | null {
-  const { event } = selection;
+function eventFor(key: string, { run, event, story, node, field }: NavigationState): number | null {
   switch (key) {
     case 'ArrowLeft':
       return event - 1;

@@ -16,7 +16,7 @@ interface Tree {
   /** The event that last changed the node. Its changes are highlighted. */
   readonly latest: number;
   readonly field: readonly string[] | null;
-  readonly chooseField: (path: readonly string[]) => void;
+  readonly chooseField?: ((path: readonly string[]) => void) | undefined;
 }
 
 /** The whole state of one node after the selected event. */
@@ -81,6 +81,17 @@ export function StateTree({
   );
 }
 
+/** A value at an event, whose fields cannot be chosen. */
+export function ValueTree({
+  value,
+  event,
+}: {
+  readonly value: ValueHistory;
+  readonly event: number;
+}): JSX.Element {
+  return <Value value={value} path={['value']} tree={{ event, latest: 0, field: null }} />;
+}
+
 function Value({
   value,
   path,
@@ -119,18 +130,21 @@ function Part({
   const [isOpen, setOpen] = useState(path.length < 3);
   const isChanged = hasChangedAt(part, latest);
   const isChosen = field?.join('\n') === path.join('\n');
-  const name = (
-    <button
-      type="button"
-      class="key"
-      aria-pressed={isChosen}
-      onClick={() => {
-        chooseField(path);
-      }}
-    >
-      {part.key}
-    </button>
-  );
+  const name =
+    chooseField === undefined ? (
+      <span class="key">{part.key}</span>
+    ) : (
+      <button
+        type="button"
+        class="key"
+        aria-pressed={isChosen}
+        onClick={() => {
+          chooseField(path);
+        }}
+      >
+        {part.key}
+      </button>
+    );
   if (plainAt(part, event) !== null || part.parts.length === 0) {
     return (
       <li class={isChanged ? 'changed' : ''}>

@@ -25,7 +25,7 @@ describe('the state tree', () => {
 
   it('shows raw states, and expands what has changed or the user opens', async () => {
     const page = await openRun(PASSED, recorded, '#event=2');
-    await expect(page.outline('.states > *')).toMatchFileSnapshot('golden/raw-states.txt');
+    await expect(page.outline('.details, .states > *')).toMatchFileSnapshot('golden/raw-states.txt');
     await page.fire(Object.assign(page.find('.tree details details', 'cem'), { open: true }), 'toggle');
     await page.press('ArrowRight');
     expect(page.texts('.tree details details')).toEqual(['bob', 'cemnext 1']);
@@ -47,7 +47,7 @@ describe('the state tree', () => {
 
   it('shows the end of a long list, whose start is in the table', async () => {
     const page = await openRun(PASSED, recorded);
-    expect(page.texts('.tree li')).toEqual([
+    expect(page.texts('.states .tree li')).toEqual([
       '2 earlier ones',
       ...upTo(50).map((index) => `${index + 2} ${index + 2}`),
     ]);

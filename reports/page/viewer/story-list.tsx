@@ -18,7 +18,10 @@ export function StoryList({
   // A failed run has its own explanation above the timeline.
   return (
     <details class="run-story" open={run.violation === null}>
-      <summary>Story of the run{omitted > 0 && `, without ${formatCount(omitted, 'detail')}`}</summary>
+      <summary>
+        Story of the run
+        {omitted > 0 && `, without ${formatCount(omitted, 'detail')} that the list of events has`}
+      </summary>
       <ol>
         {lines.map((line) => {
           const { time, who } = storyLabels(line);

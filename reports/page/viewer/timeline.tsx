@@ -10,21 +10,15 @@ import { AXIS, LANE, drawTimeline, heightOf, xOf, yOf } from './draw-timeline.ts
 import { FailureCurve } from './failure-curve.tsx';
 import { FaultLabels, FaultList } from './fault-labels.tsx';
 import { inksOf } from './inks.ts';
+import { isTyping } from './keys.ts';
 import { lanesWith, quietNodes } from './lanes.ts';
 import type { Lanes } from './lanes.ts';
 import { Legend } from './legend.tsx';
 import { Marks } from './marks.tsx';
 import { Overview } from './overview.tsx';
+import { useTimeWindow } from './use-time-window.ts';
 import { Waits } from './waits.tsx';
-import {
-  firstWindow,
-  panWindow,
-  revealTime,
-  formatTick,
-  ticksIn,
-  wholeRun,
-  zoomWindow,
-} from './time-window.ts';
+import { panWindow, formatTick, ticksIn, wholeRun, zoomWindow } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
 /** The zoom factor of one key press or button click. */
@@ -42,19 +36,23 @@ export function Timeline({
   waits,
   selected,
   select,
+  zoom,
+  setZoom,
 }: {
   readonly run: DecodedRun;
   /** The explained waits of clients in this run. */
   readonly waits: readonly PageWait[];
   readonly selected: number;
   readonly select: (event: number) => void;
+  /** The window that the reader has moved to, if any. */
+  readonly zoom: TimeWindow | null;
+  readonly setZoom: (window: TimeWindow) => void;
 }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef(0);
   /** A cache of resolved colours, because resolving one takes longer than drawing with it. */
   const inks = useRef<ReturnType<typeof inksOf> | null>(null);
   const [width, setWidth] = useState(0);
-  const [window, setWindow] = useState(() => firstWindow(run));
   const [hovered, setHovered] = useState<number | null>(null);
   const palette = useMemo(() => paletteOf(run), [run]);
   const [isFolded, setFolded] = useState(true);
@@ -63,9 +61,14 @@ export function Timeline({
   const height = heightOf(lanes);
   const selectedAt = run.times[selected] ?? 0;
 
-  useLayoutEffect(() => {
-    setWindow((current) => revealTime(run, current, selectedAt));
-  }, [run, selectedAt]);
+  const [window, setWindow] = useTimeWindow(run, selectedAt, zoom, setZoom);
+  /** Zooms around the selected event if that is visible, and otherwise around the middle. */
+  const zoomBy = (factor: number): void =>
+    setWindow((now) => {
+      const isVisible = selectedAt >= now.from && selectedAt <= now.to;
+      return zoomWindow(run, now, factor, isVisible ? selectedAt : (now.from + now.to) / 2);
+    });
+
   useLayoutEffect(() => watchWidth(canvas.current, setWidth), []);
   useLayoutEffect(() => {
     const element = canvas.current;
@@ -95,10 +98,9 @@ export function Timeline({
 
   useLayoutEffect(() => {
     const onKey = (pressed: KeyboardEvent): void => {
-      if (pressed.target instanceof HTMLInputElement || pressed.ctrlKey || pressed.metaKey) return;
-      if (pressed.key === '+' || pressed.key === '=')
-        setWindow((now) => zoomWindow(run, now, ZOOM, selectedAt));
-      else if (pressed.key === '-') setWindow((now) => zoomWindow(run, now, 1 / ZOOM, selectedAt));
+      if (isTyping(pressed) || pressed.ctrlKey || pressed.metaKey) return;
+      if (pressed.key === '+' || pressed.key === '=') zoomBy(ZOOM);
+      else if (pressed.key === '-') zoomBy(1 / ZOOM);
       else if (pressed.key === '0') setWindow(wholeRun(run));
     };
     addEventListener('keydown', onKey);
@@ -155,7 +157,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom out"
             onClick={() => {
-              setWindow(zoomWindow(run, window, 1 / ZOOM, selectedAt));
+              zoomBy(1 / ZOOM);
             }}
           >
             −
@@ -164,7 +166,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom in"
             onClick={() => {
-              setWindow(zoomWindow(run, window, ZOOM, selectedAt));
+              zoomBy(ZOOM);
             }}
           >
             +

@@ -29,6 +29,13 @@ export interface Observation {
   readonly isOpen?: true;
 }
 
+/** The highest observation of a measure, and the true time at which it ended. */
+export interface Peak {
+  readonly measure: string;
+  readonly value: number;
+  readonly at: Micros;
+}
+
 /** A measure during a run. A share has no single observations. */
 export interface MeasuredSoFar {
   readonly measure: Measure;

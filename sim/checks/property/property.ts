@@ -169,8 +169,8 @@ export interface Reporter {
   readonly counter?: (property: string) => Counter;
   /** Reports a violation. Unless it is accepted, the run ends after the current event, and no further one counts. */
   violate(property: string, violation: ViolationDetail): void;
-  /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. */
-  measure(name: string, value: number): void;
+  /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. `endedAt` is the true time that reports link to, if that is not now. */
+  measure(name: string, value: number, endedAt?: Micros): void;
   /**
    * Records the length so far of an interval that is still open at the end of the run. It can miss an objective, but never
    * meet it.

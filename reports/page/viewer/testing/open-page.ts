@@ -4,7 +4,14 @@ import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { build } from 'esbuild';
 import type { BuildOptions } from 'esbuild';
-import { Event, HTMLCanvasElement, HTMLElement, HTMLInputElement, Window } from 'happy-dom';
+import {
+  Event,
+  HTMLCanvasElement,
+  HTMLElement,
+  HTMLInputElement,
+  HTMLSelectElement,
+  Window,
+} from 'happy-dom';
 import { onTestFinished } from 'vitest';
 import type { PageRun } from '../../page-data.ts';
 import { pageFile } from '../../page-file.ts';
@@ -118,11 +125,12 @@ export class Page {
 
   private globals(): object {
     const { window, location } = this;
+    const setHash = (_state: null, _title: string, hash: string): string => (location.hash = hash);
     return {
       document: window.document,
       location,
-      history: { replaceState: (_state: null, _title: string, hash: string) => (location.hash = hash) },
-      navigator: { clipboard: { writeText: (text: string) => (this.clipboard = text) } },
+      history: { replaceState: setHash, pushState: setHash },
+      navigator: { clipboard: { writeText: (text: string) => Promise.resolve((this.clipboard = text)) } },
       addEventListener: window.addEventListener.bind(window),
       removeEventListener: window.removeEventListener.bind(window),
       requestAnimationFrame: (draw: () => void) => (this.frame = draw),
@@ -136,6 +144,7 @@ export class Page {
       }),
       devicePixelRatio: 2,
       HTMLInputElement,
+      HTMLSelectElement,
       Path2D: RecordingPath,
       ResizeObserver: window.ResizeObserver,
     };
