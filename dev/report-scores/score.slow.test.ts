@@ -35,12 +35,12 @@ it.each([
 
 it('scores each kind of clue by its own locations', () => {
   const output = [
-    ...['  A timer that has stopped', `${FILE}:1`, ''],
+    ...['  Where the request ended', `${FILE}:1`, ''],
     ...['  Code that ran in these steps, most relevant first', ...others(1), INSIDE, ''],
   ].join('\n');
 
   expect(scoreOf(BUG, { property: 'serves', output: `${output}\n` }).clues).toEqual([
     { kind: 'code of the steps', lines: 4, file: true, function: true },
-    { kind: 'stopped timer', lines: 3, file: true, function: false },
+    { kind: 'ends of a request', lines: 3, file: true, function: false },
   ]);
 });

@@ -27,7 +27,6 @@ export interface ClueScore {
 /** The start of the title of each kind of clue that has source locations. */
 const CLUE_TITLES = {
   'code of the steps': 'Code that ran in these steps',
-  'stopped timer': 'A timer that has stopped',
   'ends of a request': 'Where the ',
   'rare code': 'Code that ran during the wait',
 };

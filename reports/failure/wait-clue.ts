@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/index.ts';
 import type { CodeLine } from './code-line.ts';
 
-/** One kind of clue to where a wait got stuck, such as a timer that has stopped. */
+/** One kind of clue to where a wait got stuck, such as the end of its request. */
 export interface WaitClue {
   readonly title: string;
   /** The most telling first. */

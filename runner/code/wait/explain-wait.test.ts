@@ -139,25 +139,6 @@ it('does not call code rare whose earlier steps the log has dropped', async () =
   expect(await cluesOf(healthy, false, { latest: 4, following: 0, alike: 1 })).toEqual([]);
 });
 
-it('names the one timer that has stopped, with the step that stopped it', () =>
-  fc.assert(
-    fc.asyncProperty(rings('forgets its timer'), async (ring) => {
-      const [stopped] = await cluesOf(ring, false);
-      expect(stopped).toMatchObject({
-        title: 'A timer that has stopped',
-        entries: [
-          {
-            node: `n${ring.faulty}`,
-            text: 'beat timer: does not set timer beat again',
-            line: { inFunction: 'onBeat' },
-          },
-        ],
-      });
-      expect(Math.round(stopped.entries[0].at / BEAT)).toBe(GOOD_BEATS + 1);
-    }),
-    { seed: 1, numRuns: 12 },
-  ));
-
 it('gives no clue if the nodes go on as before', async () => {
   expect(await cluesOf({ size: 3, seed: 1, faulty: -1, bug: 'forgets its timer' }, false)).toEqual([]);
 });

@@ -8,7 +8,6 @@ import { DecidingLines } from './deciding-line.ts';
 import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
 import { logSteps } from './step-log.ts';
-import { timerEntries } from './stopped-timer.ts';
 import type { Retention } from './thin-steps.ts';
 import type { Wait } from './wait.ts';
 
@@ -24,7 +23,7 @@ interface MissedWait {
 }
 
 /**
- * Finds the clues to where a wait got stuck: the branches of its request, or else a timer that has stopped,
+ * Finds the clues to where a wait got stuck: the branches of its request,
  * and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
  */
 export async function explainWait(
@@ -51,13 +50,12 @@ export async function explainWait(
       return known.get(step) ?? [];
     },
   };
-  const lines = new DecidingLines(wait);
   const exact =
     request === null
-      ? { title: 'A timer that has stopped', entries: timerEntries(wait, lines) }
+      ? { title: '', entries: [] }
       : {
           title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
-          entries: requestEntries(wait, request, lines),
+          entries: requestEntries(wait, request, new DecidingLines(wait)),
         };
   const { property, message, expected, seen } = violation;
   const located = exact.entries.filter(({ line }) => line !== undefined).length;

@@ -39,8 +39,6 @@ export interface StepLog {
   readonly request: LoggedStep | null;
   /** The event number of the first step after the request that the log has dropped, or Infinity. */
   readonly firstDropped: number;
-  /** The nodes that are running at the end. */
-  readonly running: ReadonlySet<string>;
 }
 
 /** The depth down to which a signature names the changed parts of a state. */
@@ -102,10 +100,7 @@ export async function logSteps(
   };
   const world = createWorld({ ...spec, ...checks, system, trace: { event } });
   await runUntil(world, last, yieldNow);
-  const { view } = world;
-  if (view.events < last) return null;
-  const running = spec.system.nodes.flatMap(({ name }, node) => (view.isUp(node) ? [name] : []));
-  return { steps, request, firstDropped, running: new Set(running) };
+  return world.view.events < last ? null : { steps, request, firstDropped };
 }
 
 /** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */

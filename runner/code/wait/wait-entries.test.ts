@@ -3,10 +3,7 @@ import type { ExecutedLine } from '../executed-lines.ts';
 import { DecidingLines } from './deciding-line.ts';
 import { requestEntries } from './request-branches.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';
-import { timerEntries } from './stopped-timer.ts';
 import type { Wait } from './wait.ts';
-
-const SET_BEAT: LoggedEffect = { kind: 'sets timer', name: 'beat' };
 
 function stepOf(n: number, node: string, cause: string, effects: readonly LoggedEffect[]): LoggedStep {
   const signature = `${cause} ${effects.length}`;
@@ -19,12 +16,10 @@ function lineOf(inFunction: string, action: string): ExecutedLine {
 }
 
 function waitOf(steps: readonly LoggedStep[], linesOf: Wait['linesOf']): Wait {
-  const running = new Set(steps.map(({ node }) => node));
   return {
     steps,
     request: null,
     firstDropped: Infinity,
-    running,
     since: 0,
     until: 100,
     nodes: [],
@@ -60,17 +55,6 @@ it('does not call the response to a request that the branch has sent one to anot
   expect(requestEntries(wait, order, new DecidingLines(wait))).toMatchObject([
     { text: 'order request → read request: responds refused' },
   ]);
-});
-
-it.each([
-  ['server', ['server']],
-  ['no node', ['client']],
-])('shows the stopped timer of a client only if no source line is known (lines of %s)', (tested, nodes) => {
-  const steps = ['client', 'server'].flatMap((node, offset) =>
-    [0, 2, 4, 6, 8].map((n) => stepOf(n + offset, node, 'beat timer', n < 8 ? [SET_BEAT] : [])),
-  );
-  const wait = waitOf(steps, ({ node }) => (node === tested ? [lineOf('onBeat', 'reads beats')] : []));
-  expect(timerEntries(wait, new DecidingLines(wait)).map(({ node }) => node)).toEqual(nodes);
 });
 
 it('locates an omission in the handler of its input, not in the helper that has built the state', () => {
