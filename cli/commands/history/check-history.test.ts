@@ -51,6 +51,31 @@ describe('check-history says whether a history is linearizable', () => {
     await expect(sandbox.stdout).toMatchFileSnapshot('../../golden/history-not-linearizable.txt');
   });
 
+  const failedWrite = (value: number, key: string) => [
+    { process: 0, type: 'invoke', f: 'write', key, value },
+    { process: 0, type: 'fail', f: 'write', key, value },
+  ];
+  const read = (value: number) => [
+    { process: 1, type: 'invoke', f: 'read', key: 'a' },
+    { process: 1, type: 'ok', f: 'read', key: 'a', value },
+  ];
+
+  it('names a failed write that would explain a read, in place of another initial value', async () => {
+    expect(
+      await check([...failedWrite(5, 'a'), ...failedWrite(6, 'a'), ...read(5)], '--model', 'register'),
+    ).toBe(1);
+    expect(sandbox.stdout).toContain('The write 5 of process 0 (lines 1 and 2) has failed');
+    expect(sandbox.stdout).not.toContain('--initial');
+  });
+
+  it.each([
+    ['of another key', [...failedWrite(5, 'b'), ...read(5)]],
+    ['that comes later', [...read(5), ...failedWrite(5, 'a')]],
+  ])('does not blame a failed write %s', async (_, lines) => {
+    expect(await check(lines, '--model', 'register')).toBe(1);
+    expect(sandbox.stdout).not.toContain('has failed');
+  });
+
   it('prints one line for a linearizable history, and exits with 0', async () => {
     expect(await check(SOUND_STORE, '--model', 'kv')).toBe(0);
     expect(sandbox.stdout).toBe('LINEARIZABLE  history.jsonl: 4 operations on a kv, checked in 1 ms\n');

@@ -13,11 +13,12 @@ import { integerValue, pathValue } from '../../options/values.ts';
 import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
+import { findFailedWrite } from './failed-write.ts';
 import { historyInSlices } from './history-file.ts';
 import { HISTORY_MODELS, rulesOf } from './history-models.ts';
 import type { HistoryModel } from './history-models.ts';
 import { initialOption, initialValue } from './initial-value.ts';
-import { windowDocument, windowReport } from './window-report.ts';
+import { failedWriteReport, operationDocument, windowDocument, windowReport } from './window-report.ts';
 
 /** The options of the `check-history` command. */
 export interface CheckHistoryRequest extends Request {
@@ -50,7 +51,7 @@ export async function checkHistory(
 ): Promise<ExitCode> {
   const { file, model, steps } = request;
   const rules = rulesOf(model, request.initial);
-  const { reader, result, ms } = await interruptible(host, async (interrupt) => {
+  const { reader, result, ms, failed } = await interruptible(host, async (interrupt) => {
     const yieldNow = async (known: LinearizabilityVerdict | undefined): Promise<void> => {
       await host.yieldNow();
       if (interrupt.pressed()) throw interruptedCheck(file, known);
@@ -60,7 +61,14 @@ export async function checkHistory(
     const options = { initial: reader.initial, ...(steps === null ? {} : { steps }) };
     const checking = checkInSlices(rules.model, reader.events, options);
     const result = await runSliced(checking, yieldNow);
-    return { reader, result, ms: Math.round((host.clock() - start) * 1000) / 1000 };
+    const ms = Math.round((host.clock() - start) * 1000) / 1000;
+    const culprit = result.window?.culprit;
+    const failed =
+      culprit &&
+      (await runSliced(findFailedWrite(rules, reader.events, culprit, options), () =>
+        yieldNow(result.verdict),
+      ));
+    return { reader, result, ms, failed };
   });
   const { events, lines } = reader;
   const { operations } = result;
@@ -70,12 +78,24 @@ export async function checkHistory(
   const other = scalarIn(result.otherInitial);
   const ofWindow = scalarIn(result.windowInitial);
   const shownOperations = window === undefined ? [] : windowDocument(window, lines);
+  const failedWrite = failed && operationDocument(failed, lines);
   if (show.json) {
     const shown = window === undefined ? {} : { window: shownOperations };
     const bound = window?.mayBeSmaller === true ? { windowMayBeSmaller: true } : {};
     const begun = other === undefined ? {} : { linearizableFrom: other };
     const explained = ofWindow === undefined ? {} : { windowLinearizableFrom: ofWindow };
-    show.document({ schema: 1, verdict, operations, ms, ...shown, ...bound, ...begun, ...explained });
+    const blamed = failedWrite && { failedWrite: { ...failedWrite, type: 'fail' } };
+    show.document({
+      schema: 1,
+      verdict,
+      operations,
+      ms,
+      ...shown,
+      ...bound,
+      ...begun,
+      ...explained,
+      ...blamed,
+    });
     return EXIT_CODES[verdict];
   }
   const about = `${file}: ${formatCount(operations, 'operation')} on a ${model}, checked in ${duration(ms)}`;
@@ -105,7 +125,11 @@ export async function checkHistory(
         ...(show.quiet || window === undefined
           ? []
           : [...windowReport(shownOperations, { ...window, initial: reader.initial }, file, paint), '']),
-        ...(show.quiet ? [] : initialValueHint(request, other, ofWindow)),
+        ...(show.quiet
+          ? []
+          : failedWrite
+            ? failedWriteReport(failedWrite)
+            : initialValueHint(request, other, ofWindow)),
         `${paint.red('NOT LINEARIZABLE')}  ${about}`,
       ]);
   }

@@ -34,20 +34,38 @@ export function windowDocument(
   { operations, culprit }: BadWindow<HistoryInput, Scalar>,
   lines: readonly number[],
 ): WindowOperation[] {
-  return operations.map((operation) => {
-    const { process, input, output, invokedAt, answeredAt } = operation;
-    return {
-      process,
-      f: input.kind === 'compare-and-set' ? 'cas' : input.kind,
-      ...(input.key === undefined ? {} : { key: input.key }),
-      value: valueOf(operation),
-      ...(input.kind === 'compare-and-set' && output !== undefined ? { result: output === true } : {}),
-      type: output === undefined ? 'info' : 'ok',
-      invoked: lines[invokedAt] ?? 0,
-      ...(answeredAt === undefined ? {} : { answered: lines[answeredAt] ?? 0 }),
-      ...(operation === culprit ? { culprit: true as const } : {}),
-    };
-  });
+  return operations.map((operation) => ({
+    ...operationDocument(operation, lines),
+    ...(operation === culprit ? { culprit: true as const } : {}),
+  }));
+}
+
+/** Converts one operation likewise. */
+export function operationDocument(
+  operation: Operation<HistoryInput, Scalar>,
+  lines: readonly number[],
+): WindowOperation {
+  const { process, input, output, invokedAt, answeredAt } = operation;
+  return {
+    process,
+    f: input.kind === 'compare-and-set' ? 'cas' : input.kind,
+    ...(input.key === undefined ? {} : { key: input.key }),
+    value: valueOf(operation),
+    ...(input.kind === 'compare-and-set' && output !== undefined ? { result: output === true } : {}),
+    type: output === undefined ? 'info' : 'ok',
+    invoked: lines[invokedAt] ?? 0,
+    ...(answeredAt === undefined ? {} : { answered: lines[answeredAt] ?? 0 }),
+  };
+}
+
+/** Says that an operation which is recorded as failed would explain the window. */
+export function failedWriteReport(write: WindowOperation): string[] {
+  const lines = `lines ${count(write.invoked)} and ${count(write.answered ?? 0)}`;
+  return [
+    `The ${formatRequests(write)} of process ${write.process} (${lines}) has failed, but would explain this response if it had taken effect.`,
+    'If its client cannot know the outcome, as after a timeout, record info in place of fail.',
+    '',
+  ];
 }
 
 /** Formats a non-linearizable window as a table for the terminal. */
