@@ -264,6 +264,20 @@ describe('an haproxy.cfg (S3.3)', () => {
     expect(sandbox.stdout).toMatch(/^INCOMPLETE .* sends clients to followers, too$/m);
   });
 
+  it.each([
+    [' check', /^SOUND .* clients are spread over the running ones of 2 controllers/m],
+    ['', /^INCOMPLETE /m],
+  ])(
+    'may spread clients on purpose only if a dead controller leaves the rotation: %j',
+    async (check, verdict) => {
+      const servers = ['a', 'b'].map(
+        (name) => `  server ${name} ${name}.example:1280${check} # lockstep: accept\n`,
+      );
+      await run(`listen api\n  mode tcp\n  bind :8443\n${servers.join('')}`, 'check-config', 'haproxy.cfg');
+      expect(sandbox.stdout).toMatch(verdict);
+    },
+  );
+
   it('makes a run incomplete if its check cannot be simulated', async () => {
     const options = [
       '--seed',

@@ -80,7 +80,6 @@ it.each([
   ['none', 'none resolvers other', 'no section `resolvers other`'],
   ['none', 'none init-addr none', 'never looked up'],
   ['none', 'none init-addr dns', 'refuses `init-addr dns`'],
-  ['/controller/raft', '', 'to followers, too'],
   ['bind', 'tcp-request connection reject\nbind', 'turns every client away'],
   ['bind', 'tcp-request content accept if TRUE\ntcp-request connection reject\nbind', 'every client away'],
   ['c2:1280', 'c2:1280 novel disabled', 'is disabled'],

@@ -133,7 +133,11 @@ function settingsOf(
     passes === 'leader' ? 'clients may not reach the leader' : `HAProxy ${CHECK_OUTCOMES[passes]}`;
   const size = controllers === null ? '' : ` of ${formatCount(controllers, 'controller')}`;
   const proviso = accepted === 0 ? '' : `, given ${formatCount(accepted, 'accepted line')}`;
-  const outcome = isMet ? `clients reach the leader${size}${proviso}` : failure;
+  const reach =
+    passes === 'all'
+      ? `are spread over the running ones${size || ' of the controllers'}`
+      : `reach the leader${size}`;
+  const outcome = isMet ? `clients ${reach}${proviso}` : failure;
   return {
     settings: { backend: name, passes, controllers, balancer: Object.fromEntries<unknown>(values) },
     lines,

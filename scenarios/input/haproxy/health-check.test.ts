@@ -36,10 +36,18 @@ const withCheck = (request: string, rules: readonly string[] = [], file = WORKIN
   file.replace(LEADER, [request, ...rules.map((rule) => `http-check ${rule}`)].join('\n'));
 
 it.each([
-  [withCheck('/health-checks', ['connect ssl sni ctrl.example']), 'to followers, too'],
-  [withCheck('/health-checks', ['send hdr Authorization abc']), 'to followers, too'],
-  [withCheck('/health-checks', ['expect rstring isLeader']), 'to followers, too'],
-  [withCheck('/health-checks?a=%20'), 'to followers, too'],
+  withCheck('/health-checks', ['connect ssl sni ctrl.example']),
+  withCheck('/health-checks', ['send hdr Authorization abc']),
+  withCheck('/health-checks', ['expect rstring isLeader']),
+  withCheck('/health-checks?a=%20'),
+])('a doubt does not hide that followers pass check %#, which is a choice', (text) => {
+  expect(causesOf(text).map(({ message }) => message)).toContainEqual(
+    expect.stringContaining('to followers, too'),
+  );
+  expect(defectsOf(text)).toEqual([]);
+});
+
+it.each([
   [withCheck(LEADER, ['expect status 429', 'expect rstring isLeader']), 'only to followers'],
   [withCheck(LEADER, ['expect ok-status L7OK status 429']), 'only to followers'],
   [withCheck('/version HTTP/1.1'), 'no `Host` header'],
@@ -97,13 +105,10 @@ it('a doubt about the check does not move the verdict to a later backend', () =>
 
 /** Files with one known defect each. */
 const DEFECTIVE = {
-  anyController: withCheck('/health-checks'),
-  anyStatus: withCheck(LEADER, ['expect status 200,429']),
   followers: withCheck(LEADER, ['expect status 429']),
   noHost: withCheck(`${LEADER} HTTP/1.1`),
   noTls: PLAIN,
   otherPathWithoutTls: withCheck('/version', [], PLAIN),
-  noRequest: WORKING.replace(/option.*\n/, ''),
   noCheck: WORKING.replace('check check-ssl', 'check-ssl'),
   tracksAnyController: withCheck('/health-checks', [], TRACKING),
   twoLayers: WORKING.replace('check-ssl', 'ssl'),
@@ -122,7 +127,7 @@ const DOUBTFUL: readonly (readonly [line: string, ...repairs: Defect[]])[] = [
   ['http-check send hdr Authorization abc'],
   ['http-check send meth POST body abc'],
   ['http-check send ver HTTP/2', 'noHost'],
-  ['http-check expect rstring isLeader.:.true', 'anyStatus'],
+  ['http-check expect rstring isLeader.:.true'],
   ['http-check expect ok-status L7OK status 200-499'],
   ['http-check set-var(check.a) int(1)'],
   ['default-server port 8008', 'otherPathWithoutTls'],

@@ -93,7 +93,10 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
   const controllers = countControllers(servers, diagnostics);
   // A run that replaces a defective check by a working one shows nothing about the file's use of the endpoint.
   const effects = simulated === 'http' ? { rulesOut: ['endpoint-exact'] } : {};
-  if (check.cause !== '') diagnostics.defect(check.position, checkWarning(check, simulated), effects);
+  // Followers serve clients too, so it is a choice to use all controllers, as long as a dead one leaves the rotation.
+  if (check.passes === 'all' && server.options.has('check'))
+    diagnostics.doubt(check.position, checkWarning(check, simulated));
+  else if (check.cause !== '') diagnostics.defect(check.position, checkWarning(check, simulated), effects);
   if (diagnostics.errors.length > 0) return { mistakes: diagnostics.errors };
   return {
     value: {
