@@ -185,11 +185,14 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(error instanceof RunawayError && error.detail),
     };
     if (emitter !== undefined) {
-      const seen = `an 'error' event without a listener, of the ${emitter.kind} from ${emitter.frame}`;
+      const { kind, frame, isLastUse } = emitter;
+      const seen = `an 'error' event without a listener, of the ${kind} ${isLastUse ? 'last used by' : 'from'} ${frame}`;
+      // Whoever holds a pooled connection uses it on several lines.
+      const ofKind = isLastUse ? seen.replace(/:\d+:\d+/, '') : seen;
       // One missing listener has many messages. An entry of `accept` that names one of them still matches.
       const isAccepted = this.acceptedFailures.has(this.signatureOf(NO_CRASH.id, detail, places));
       if (isAccepted) this.recordViolation(NO_CRASH.id, { ...detail, seen }, places);
-      else this.recordViolation(NO_CRASH.id, { ...detail, seen, pattern: seen });
+      else this.recordViolation(NO_CRASH.id, { ...detail, seen, pattern: ofKind });
       return;
     }
     // The place at which an endless step is stopped depends on the machine.

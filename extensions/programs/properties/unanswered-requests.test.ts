@@ -4,6 +4,7 @@ import type { TimedFault } from '../../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { httpClient, program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
+import { programWith } from '../testing/observed-run.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 
 it('requests without a response are reported, unless a fault may have affected them', async () => {
@@ -35,3 +36,31 @@ it('requests without a response are reported, unless a fault may have affected t
     '2 of 3 requests got no response while no fault was active, most often GET http://server/never',
   );
 });
+
+it.each([
+  ['listens late', 'setTimeout(() => server.listen(80), 1500)', undefined],
+  ['never listens', 'setInterval(() => {}, 1000)', 2],
+  [
+    'stops listening',
+    "server.listen(80).on('request', () => server.close()); setInterval(() => {}, 1000)",
+    1,
+  ],
+])(
+  'counts the refused requests of a server that %s only if it has had time to start',
+  async (_, code, times) => {
+    const server = programWith(`import { createServer } from 'node:http';
+const server = createServer((request, response) => response.setHeader('connection', 'close').end()); ${code}`);
+    const system = defineSystem({
+      nodes: { server, ann: httpClient() },
+      defaultProperties: false,
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    });
+    await loadPrograms(system);
+    const requests = [1, 2].map((at) => ({ at: at * SECOND, node: 'ann', body: { url: 'http://server/' } }));
+    const unanswered = unansweredRequests();
+    const spec = system.build({ ...system.generate(1), plan: { faults: [], requests } });
+    const world = createWorld({ ...spec, watch: unanswered.watches });
+    await runToEnd(world);
+    expect(unanswered.findings(world.result()).findings?.[0]?.times).toBe(times);
+  },
+);

@@ -26,7 +26,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
   return {
     watches: [
       (view) => {
-        const open = new Map<string, { readonly body: unknown; readonly at: Micros }>();
+        const open = new Map<string, { readonly body: { readonly url: string }; readonly at: Micros }>();
         /** The requests whose client had a connection that its server had lost. */
         const stale = new Set<string>();
         let hasFault = false;
@@ -34,7 +34,16 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
         let hasBlackhole = false;
         /** An acceptance phase can inject faults after the start of the recovery. */
         let calmFrom = view.recoveryFrom;
+        /** By server: its refused requests, until it first responds. Those have only preceded its start. */
+        const early = new Map<string, string[] | 'started'>();
+        const count = (target: string): void => {
+          requestCount += 1;
+          unanswered.set(target, (unanswered.get(target) ?? 0) + 1);
+        };
         return {
+          onEnd() {
+            for (const targets of early.values()) if (targets !== 'started') targets.forEach(count);
+          },
           onFault(_fault, ended) {
             if (!ended) hasFault = true;
             if (!ended && view.now >= view.recoveryFrom) calmFrom = Infinity;
@@ -56,14 +65,24 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (request === undefined) return;
             open.delete(key);
             const kind = responseKind(response);
+            const server = request.body.url.split('/', 3).join('/');
+            const hasStatus = 'status' in Object(response);
+            if (hasStatus) early.set(server, 'started');
             if (kind === NOT_MADE || hasBlackhole || (hasFault && request.at < calmFrom)) return;
             // The client has reused a connection that a fault had broken, which is no failure of the server.
-            if (hasFault && !('status' in Object(response)) && stale.delete(key)) return;
-            requestCount += 1;
-            if (typeof response === 'object' && response !== null && 'status' in response) return;
+            if (hasFault && !hasStatus && stale.delete(key)) return;
+            if (hasStatus) {
+              requestCount += 1;
+              return;
+            }
             cause ??= waitsIn(view)[0];
             const target = formatTarget(request.body) ?? '';
-            unanswered.set(target, (unanswered.get(target) ?? 0) + 1);
+            const refused = early.get(server) ?? [];
+            if (kind !== 'ECONNREFUSED' || refused === 'started') count(target);
+            else {
+              refused.push(target);
+              early.set(server, refused);
+            }
           },
         };
       },

@@ -15,8 +15,12 @@ export class LocatedError extends Error {
   /** The whole stack, innermost first, if `places` names only a part of it. Otherwise it is empty. */
   readonly frames: readonly string[];
 
-  /** For an event `error` without a listener: what has emitted it, and the frame that has made that. */
-  emitter: { readonly kind: string; readonly frame: string } | undefined = undefined;
+  /**
+   * For an event `error` without a listener: what has emitted it, and the frame that has made that. For a
+   * package's socket, which may be pooled, it is the frame that has used it last.
+   */
+  emitter: { readonly kind: string; readonly frame: string; readonly isLastUse?: true } | undefined =
+    undefined;
 
   constructor(places: string, thrown: Error, hint?: string, source?: string, frames: readonly string[] = []) {
     super(thrown.message, { cause: thrown });

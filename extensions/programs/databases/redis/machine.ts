@@ -64,6 +64,8 @@ export class RedisMachine {
   readonly observer: StateObserver;
   /** The last RDB snapshot that the server has written or loaded, or null. */
   snapshot: Buffer | null;
+  /** Whether the server has saved all its data before it exited. */
+  hasSaved = false;
   private readonly server: RedisServer;
   private readonly program: RunningProgram;
   private readonly commands: CommandTable;
@@ -165,6 +167,7 @@ export class RedisMachine {
         if (program.files.disk.isFull) return;
         this.snapshot = await this.server.snapshot();
         writeSnapshot(program, this.snapshot);
+        this.hasSaved = true;
       }
       program.termination.exit(program.process, 0);
     });

@@ -1,7 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { SECOND, always, defineSystem } from '../../../../sim/index.ts';
+import { SECOND, always, createWorld, defineSystem } from '../../../../sim/index.ts';
+import { loadPrograms } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';
+import { runToEnd } from '../../runtime/settle.ts';
 import { simulate } from '../../script/simulate.ts';
 import { observedRun, programWith } from '../../testing/observed-run.ts';
 import { redis } from './redis.ts';
@@ -208,4 +210,19 @@ it('exposes the replies to its state commands to properties', async () => {
 it('rejects state commands that write, or that the server does not understand', async () => {
   await expect(redis({ state: { x: 'INCR x' } }).load()).rejects.toThrow("'INCR x': only commands that read");
   await expect(redis({ state: { x: 'GET' } }).load()).rejects.toThrow(/'GET': ERR wrong number of arguments/);
+});
+
+it.each([
+  [false, [{ kind: 'memory-lost', keys: 1 }]],
+  ['always', []],
+] as const)('says what a crash has erased if appendOnly is %s', async (appendOnly, losses) => {
+  const client = programWith(`import net from 'node:net';
+setTimeout(() => net.connect(6379, 'cache').on('error', () => {}).end('SET a 1\\r\\n'), 500);`);
+  const system = defineSystem({ nodes: { cache: redis({ appendOnly }), client }, duration: '5s' });
+  await loadPrograms(system);
+  const faults = [{ at: 2 * SECOND, fault: { kind: 'crash', node: 'cache', for: SECOND } }] as const;
+  const notes: unknown[] = [];
+  const spec = system.build({ ...system.generate(1), plan: { faults, requests: [] } });
+  await runToEnd(createWorld({ ...spec, watch: [() => ({ onNote: (_, note) => void notes.push(note) })] }));
+  expect(notes.filter((note) => (note as { kind: string }).kind === 'memory-lost')).toEqual(losses);
 });

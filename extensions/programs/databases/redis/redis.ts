@@ -11,6 +11,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ServerNodes } from '../shared/server/server-nodes.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { RedisMachine } from './machine.ts';
+import type { MemoryLostNote } from './snapshot.ts';
 import { StateObserver } from './state-observer.ts';
 import { PORT, isFollowed, replicatedNodes } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
@@ -114,6 +115,12 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
           if (appendOnly === 'everysec') recordObligation(keepsUnsyncedData);
           return nodes.start();
         }
+        const before = running.get(program.name);
+        if (appendOnly === false && before?.hasSaved === false && before.observer.keyCount > 0)
+          program.kernel.note({
+            kind: 'memory-lost',
+            keys: before.observer.keyCount,
+          } satisfies MemoryLostNote);
         program.release = () => {
           running.get(program.name)?.end();
           running.delete(program.name);

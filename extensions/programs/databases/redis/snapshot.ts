@@ -23,3 +23,10 @@ export function writeSnapshot({ files }: RunningProgram, data: Buffer): void {
   files.disk.syncNow(files.disk.volume.root.id);
   files.close(descriptor);
 }
+
+/** A trace note: a server without an append-only file starts after it has ended without saving. */
+export interface MemoryLostNote {
+  readonly kind: 'memory-lost';
+  /** The number of keys that it had. */
+  readonly keys: number;
+}

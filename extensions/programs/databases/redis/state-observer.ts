@@ -28,6 +28,8 @@ export class StateObserver {
   observedState: unknown = undefined;
   /** Whether the server has pending timers: keys that expire, or clients with timeouts. */
   hasTimers = false;
+  /** The number of keys in all databases. */
+  keyCount = 0;
   private readonly server: ObservedServer;
   private readonly state: readonly (readonly [name: string, command: string])[];
   private readonly request: Buffer;
@@ -81,7 +83,9 @@ export class StateObserver {
       .take(this.connection?.take() ?? Buffer.alloc(0))
       .map(({ value }) => value);
     const state = replies.splice(replies.length - this.state.length);
-    this.hasTimers = HAS_TIMERS.test(replies.map(textIn).join('\n'));
+    const info = replies.map(textIn).join('\n');
+    this.hasTimers = HAS_TIMERS.test(info);
+    this.keyCount = [...info.matchAll(/:keys=(\d+)/g)].reduce((sum, [, keys]) => sum + Number(keys), 0);
     this.observedState = Object.fromEntries(
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;

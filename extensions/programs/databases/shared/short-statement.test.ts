@@ -10,15 +10,15 @@ it.each([
   ],
   [
     "insert into bookings (room_id, guest_id, day) values (1, 2, '2026-03-01') returning id, room_id, day",
-    "insert into bookings (room_id, guest_id, day) values (1, 2, '2026-03-01')",
+    "insert into bookings (room_id, guest_id, day) values (1, 2, '2026-03-01') …",
   ],
   [
     "insert into bookings (room_id, guest_id, day, status) values (1, 2, '2026-03-01', 'reserved') returning id",
-    "insert into bookings values (1, 2, '2026-03-01', 'reserved')",
+    "insert into bookings (…) values (1, 2, '2026-03-01', 'reserved') …",
   ],
   [
     'select b.id, b.day from bookings b join rooms r on r.id = b.room_id where r.id = 1 order by b.day',
-    'select … from bookings b join rooms r on r.id = b.room_id where r.id = 1',
+    'select … from bookings b join rooms r on r.id = b.room_id where r.id = 1 …',
   ],
   [
     `select "id", "room_id", "day" from "bookings" where ("bookings"."room_id" = 1 and "bookings"."day" = 'a "b"')`,
@@ -68,10 +68,10 @@ it('shortens arbitrary text without throwing', () => {
 const LONG = 'x'.repeat(80);
 
 it.each([
-  [`select 1 from a order by ${LONG} limit 1`, 'select 1 from a limit 1'],
+  [`select 1 from a order by ${LONG} limit 1`, 'select 1 from a … limit 1'],
   [
     `select * from a join items as it on ${LONG} left join c on y join d dd on z`,
-    'select * from a join items as it left join c join d dd',
+    'select * from a join items as it … left join c … join d dd …',
   ],
   [
     `with a as (${LONG}) update b set c = 205 where id = 1`,
@@ -79,7 +79,7 @@ it.each([
   ],
   [`update a set b = f(1, 2), c = ${LONG} where id = 1`, 'update a set b = f(1, 2), … where id = 1'],
   [`with a as (select ((1)) from ${LONG} returning b) table a`, 'with a as (…) table a'],
-  [`insert into a(${LONG}) values ('it''s', (1))`, "insert into a values ('it''s', (1))"],
+  [`insert into a(${LONG}) values ('it''s', (1))`, "insert into a (…) values ('it''s', (1))"],
   [`select ${LONG}, ' from ' from "a1", "B" where (c`, 'select … from a1, "B" where (c'],
   [`select ${LONG}`, `select ${'x'.repeat(46)}…${'x'.repeat(26)}`],
   [' select\n  "a" ', 'select "a"'],
@@ -95,9 +95,9 @@ it.each([
   const shortened = (statement: string) =>
     shortenStatements(Array.from({ length: count }, () => statement)).split('; ')[0];
   const [quoted, plain] = ['select "a" from ', 'select a from '].map((start) => start.padEnd(length, 'x'));
-  expect([quoted, `${quoted}x`, `${plain} returning b`].map(shortened)).toEqual([
+  expect([quoted, `${quoted}x`, `${plain.slice(0, -2)} returning b`].map(shortened)).toEqual([
     quoted,
     plain.slice(0, -1),
-    plain,
+    `${plain.slice(0, -2)} …`,
   ]);
 });

@@ -5,7 +5,7 @@ import { MAX_TEXT_LENGTH } from '../../runtime/labels/short-text.ts';
 const MIN_LENGTH = 30;
 
 /**
- * Shortens statements to fit on one report line. The parts that distinguish statements are removed last: the
+ * Shortens statements to fit on one report line. An ellipsis marks each omission. The parts that distinguish statements are removed last: the
  * verb, the table and the condition.
  */
 export function shortenStatements(statements: readonly string[]): string {
@@ -18,13 +18,13 @@ export function shortenStatements(statements: readonly string[]): string {
  * informative part comes first.
  */
 const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
-  [/\s+returning\s.*$/i, ''],
+  [/\s+returning\s.*$/i, ' …'],
   [/(?<=\bselect\s+)(?![*\d])\S.*?(?=\s+from\s)/i, '…'],
-  [/(?<=\binsert\s+into\s+[^\s(]+)\s*\([^()]*\)(?=\s*(?:values|select|overriding)\b)/i, ''],
-  [/\s+order\s+by\s.*?(?=\s+(?:limit|offset|for)\s|$)/i, ''],
+  [/(?<=\binsert\s+into\s+[^\s(]+)\s*\([^()]*\)(?=\s*(?:values|select|overriding)\b)/i, ' (…)'],
+  [/\s+order\s+by\s.*?(?=\s+(?:limit|offset|for)\s|$)/i, ' …'],
   [
     /(?<=\sjoin\s+\S+(?:\s+(?:as\s+)?(?!on\b)\w+)?)\s+on\s.*?(?=\s+(?:left|right|full|inner|cross|join|where|group|limit|for)\s|$)/gi,
-    '',
+    ' …',
   ],
   [/(?<=\sas\s+)\([^()]*\)/gi, '(…)'],
   [/(?<=\sset\s+[^,]+,\s*)\S.*?(?=\s+where\s)/i, '…'],
@@ -45,7 +45,7 @@ function shortenStatement(statement: string, maxLength: number): string {
   if (left.length <= maxLength) return left;
   // The end of a condition is more informative than its middle.
   const end = Math.floor(maxLength / 3);
-  return `${left.slice(0, maxLength - end - 1)}…${left.slice(-end).replace(/^\S* /, ' ')}`;
+  return `${left.slice(0, maxLength - end - 1)}…${left.slice(-end).replace(/^\S* (?!…)/, ' ')}`;
 }
 
 const VALUE = /(?:'[^']*')+/;

@@ -29,7 +29,7 @@ import { joinChunks } from './written-bytes.ts';
 import type { WrittenChunk } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
-import { recordError } from '../../runtime/error-origins.ts';
+import { recordError, recordUse } from '../../runtime/error-origins.ts';
 import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 import { NODE_VERSION } from '../process/version.ts';
@@ -353,6 +353,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
+    recordUse(this);
     this.#writer.write(this.#connection, chunk, encoding, done);
   }
 

@@ -19,6 +19,7 @@ import type { CommandNote } from '../../node/children/missing-commands.ts';
 import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
 import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
 import { formatFileAction } from '../../os/disk/file-action.ts';
+import type { MemoryLostNote } from '../../databases/redis/snapshot.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import { formatLoss } from '../../os/disk/power-loss/lost-files.ts';
@@ -83,7 +84,8 @@ export const programLabels: ReportFormatters = {
     payload.kind === 'data' &&
     (payload.data.startsWith('HTTP/1.') || /^\d{3} (?!bytes)/.test(withheldTextOf(payload) ?? '')),
   isFault: isServiceFault,
-  isLoss: (note: { kind?: string } | null) => note?.kind === 'lost' || note?.kind === 'fsync-failed',
+  isLoss: (note: { kind?: string } | null) =>
+    ['lost', 'memory-lost', 'fsync-failed'].includes(note?.kind ?? ''),
   isStorage: (note: { kind?: string } | null) => note?.kind === 'fsync' || note?.kind === 'fsync-done',
   logLine: (note: LogNote | null) => (note?.kind === 'log' ? readableLine(note.text) : undefined),
   joined: mergeSegments,
@@ -105,6 +107,7 @@ export const programLabels: ReportFormatters = {
       | InvariantNote
       | SyncNote
       | LostNote
+      | MemoryLostNote
       | EndNote
       | StartNote
       | UnreachedNote
@@ -150,6 +153,8 @@ export const programLabels: ReportFormatters = {
         return `fails to sync ${typedNote.file}, and loses its unsynced data`;
       case 'lost':
         return formatLoss(typedNote);
+      case 'memory-lost':
+        return `has lost its memory with ${typedNote.keys === 1 ? '1 key' : `${typedNote.keys} keys`}, as appendOnly is off`;
       case 'always':
       case 'sometimes':
         return `finds that ${quote(typedNote.sentence)}${typedNote.holds ? '' : ' is false'}`;

@@ -169,9 +169,16 @@ export class SourceLocations {
   private emitterOf(error: Error): LocatedError['emitter'] {
     const origin = isUnhandledEvent(error) ? originOfError(error) : undefined;
     if (origin === undefined) return undefined;
-    this.restore(origin.stack);
-    const frame = this.framesOf(origin.stack).find((each) => !each.includes('node_modules/'));
-    return frame === undefined ? undefined : { kind: origin.kind, frame: frame.replace(/ \[as .*?\]/, '') };
+    const [opener, user] = [origin.stack, origin.lastUse].map((stack) => {
+      if (stack === undefined) return undefined;
+      this.restore(stack);
+      const frames = this.framesOf(stack);
+      const own = frames.findIndex((each) => !each.includes('node_modules/'));
+      return { frame: frames[own]?.replace(/ \[as .*?\]/, ''), isThroughPackage: own > 0 };
+    });
+    if (user?.frame !== undefined && user.isThroughPackage)
+      return { kind: origin.kind, frame: user.frame, isLastUse: true };
+    return opener?.frame === undefined ? undefined : { kind: origin.kind, frame: opener.frame };
   }
 
   /** Returns the file and line of a module's syntax error, which V8 puts above the message in the stack, or null. */
