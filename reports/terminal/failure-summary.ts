@@ -1,5 +1,6 @@
 import { formatOnlyRules } from '../campaign/rule-failures.ts';
 import type { Violation } from '../../sim/index.ts';
+import { moment } from '../../sim/format/text/number-format.ts';
 import { formatSupport } from '../checklist/checklist-entries.ts';
 import { crossOf } from '../checklist/checklist.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
@@ -50,14 +51,21 @@ export function failureSummary(
 
 /** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */
 export function failedHeadline(violation: Violation, report: RunReport, paint: Paint): string[] {
-  const { properties, breaksOnlyRules } = report;
+  const { properties, breaksOnlyRules, brokenRule } = report;
+  const rule = brokenRule === undefined ? [] : brokenRuleLines(brokenRule);
   if (properties.every((info) => info.headline === undefined && info.uncheckedHeadlines === undefined))
-    return [];
+    return rule;
   const { title, supports } = crossOf(violation, properties);
   return [
     `  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`,
     ...(breaksOnlyRules === true ? onlyRulesLines(1) : []),
+    ...rule,
   ];
+}
+
+function brokenRuleLines({ property, atMicros, message }: Violation): string[] {
+  const text = `The conformance rule ${property} failed first, at ${moment(atMicros)}: ${message}`;
+  return wrapped(text, 76).map((line) => `  ${line}`);
 }
 
 /** Returns the lines below a heading that say that these runs violate only conformance rules. */

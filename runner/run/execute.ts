@@ -92,6 +92,8 @@ export interface Execution {
   readonly joins?: string;
   /** For a shrunk run, the run that it was shrunk from. */
   readonly original?: { readonly scenario: string; readonly seed: Seed };
+  /** For a run without conformance rules, the violation that it has with them. */
+  readonly brokenRule?: Violation | null;
   /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
   /** The time limit for analysing a violation, in milliseconds. Default: 30 seconds. */
@@ -123,7 +125,11 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
-  if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
+  if (preferred !== null)
+    return {
+      ...(await execute(() => preferred, { ...execution, brokenRule: result.violation })),
+      isVariant: true,
+    };
   const hasVariant = result.violation !== null && variantOf(prepared, outcome) !== null;
   const report = {
     ...reportOf(prepared, outcome, realMs, execution),
@@ -162,7 +168,8 @@ export async function repeatWithFiles(
   const whole = await guarded(execution, () => Promise.resolve(prepare()));
   const first = isVariant === true ? await guarded(execution, () => whole.run(execution.yieldNow)) : null;
   const prepared = (first && variantOf(whole, first)) ?? whole;
-  const before = reportOf(prepared, { result }, realMs, execution);
+  const brokenRule = first?.result.violation ?? null;
+  const before = reportOf(prepared, { result }, realMs, { ...execution, brokenRule });
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
   return { ...report.files, chain: context.chain };
 }
@@ -215,6 +222,7 @@ function reportOf(
     rerun: rerunCommand(execution),
     files: {},
     ...evidenceIn(outcome),
+    ...(execution.brokenRule && { brokenRule: execution.brokenRule }),
     ...(mutant === null ? {} : { mutant }),
     ...(operator === undefined ? {} : { operator }),
     ...(account === undefined ? {} : { account }),

@@ -57,6 +57,12 @@ async function screenOf(source: string, ...argv: string[]) {
   return sandbox.stdout.replaceAll(/\s+/g, ' ');
 }
 
+it('the screen of a promise names the rule that failed first', async () => {
+  expect(await screenOf(systemWith(2), '--seed', '1')).toContain(
+    'The conformance rule rule failed first, at 0:',
+  );
+});
+
 it('a rule does not hide a lemma', async () => {
   expect(await screenOf(systemWith(2, 'lemma'), '--seed', '1')).toMatch(/^VIOLATED promise /);
 });
