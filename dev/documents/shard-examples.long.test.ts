@@ -33,7 +33,7 @@ function requestIn(script: string, environment: Readonly<Record<string, string>>
     encoding: 'utf8',
     env: { PATH: [folder, process.env['PATH']].join(delimiter), ...environment },
   });
-  expect(stderr).toBe('');
+  if (stderr !== '') throw new Error(stderr);
   const [flag, program, ...options] = z.array(z.string()).parse(JSON.parse(stdout));
   expect({ flag, program }).toEqual({ flag: '--no-install', program: 'lockstep' });
   const reading = readArguments(options, { version: '1', colours: false });
@@ -144,14 +144,16 @@ describe('docs/examples/kubernetes-shards.yaml', () => {
     });
     const [parts, merge] = jobsIn(text).map((each) => job.parse(each).spec);
     expect(parts?.completions).toBe(16);
-    const [script = ''] = parts?.template.spec.containers[0].args ?? [];
+    const results = join(folder, 'results');
+    mkdirSync(results);
+    const script = parts?.template.spec.containers[0].args[0]?.replaceAll('/results', results) ?? '';
+    // A pod that has not written its part fails.
+    expect(() => requestIn(script, { JOB_COMPLETION_INDEX: '0' })).toThrow('of-16.json');
+    for (let number = 1; number <= 16; number += 1)
+      writeFileSync(join(results, `a-${number}-of-16.json`), '');
     expect(requestIn(script, { JOB_COMPLETION_INDEX: '0' })).toMatchObject({ ...part(1), resume: true });
     expect(requestIn(script, { JOB_COMPLETION_INDEX: '15' })).toMatchObject({ ...part(16), to: 160_000 });
     const [adding = ''] = merge?.template.spec.containers[0].args ?? [];
-    const results = join(folder, 'results');
-    mkdirSync(results);
-    for (let number = 1; number <= 16; number += 1)
-      writeFileSync(join(results, `a-${number}-of-16.json`), '');
     const request = requestIn(adding.replaceAll('/results', results), {});
     expect(request).toMatchObject({ command: 'merge', files: [results], out: results });
   });

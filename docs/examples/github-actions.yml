@@ -57,3 +57,5 @@ jobs:
         with:
           report_paths: results/junit/*.xml
           require_tests: true
+          # A pull request from a fork may not create a check.
+          annotate_only: ${{ github.event.pull_request.head.repo.fork == true }}

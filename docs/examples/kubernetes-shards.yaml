@@ -9,6 +9,7 @@ spec:
   completions: 16
   parallelism: 16
   backoffLimitPerIndex: 3
+  podReplacementPolicy: Failed # two pods must not write one part's record at once
   template:
     spec:
       restartPolicy: Never
@@ -18,11 +19,12 @@ spec:
           workingDir: /project
           command: [sh, -c]
           args:
-            # The index counts from 0. Exit code 1 is a result, and no reason to try again. A pod that is moved to another node
-            # goes on where it was.
-            - >-
-              npx --no-install lockstep --system ./lockstep/tickets.ts --seeds 1..160000 --shard "$((JOB_COMPLETION_INDEX + 1))/16"
-              --jobs 4 --out /results --resume || [ $? -eq 1 ]
+            # The index counts from 0. A failed seed is a result, and no reason to try again, so a pod succeeds if its part has
+            # been written. A pod that is moved to another node goes on where it was.
+            - |
+              part=$((JOB_COMPLETION_INDEX + 1))
+              npx --no-install lockstep --system ./lockstep/tickets.ts --seeds 1..160000 --shard "$part/16" --jobs 4 --out /results --resume
+              ls /results/*-"$part"-of-16.json >/dev/null
           resources:
             requests: { cpu: '4', memory: 4Gi }
           volumeMounts:

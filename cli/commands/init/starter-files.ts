@@ -55,7 +55,7 @@ export default defineSystem({
 });
 `;
 
-const TEST = `import fc from 'fast-check';
+const TEST = `import * as fc from 'fast-check';
 import { faultPlans, gate } from 'lockstep/vitest';
 import tickets from './tickets.js';
 
