@@ -72,10 +72,17 @@ describe('the page of a comparison in a browser', { timeout: 60_000 }, () => {
     expect(areAbove).toContain(true);
   });
 
-  it('opens the failed run of a value by a click on its point', async () => {
+  it('opens the failed run of a value from the table', async () => {
     const page = await open();
-    await page.locator('figure circle.missed').last().click();
+    await page.locator('table a.violated').last().click();
     expect(await page.locator('.difference').textContent()).toMatch(/at most 2\.5 s.*4(\.\d+)? s/);
+  });
+
+  it('leads by keyboard from a point to the run that has its value', async () => {
+    const page = await open();
+    await page.locator('figure a').first().press('Enter');
+    const { seed } = compared.rows[0]?.worst[0] ?? {};
+    expect(await page.locator(':target').innerText()).toContain(`--seed ${seed} `);
   });
 
   it('shows a value with markup as text', async () => {

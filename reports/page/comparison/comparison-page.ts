@@ -1,5 +1,6 @@
 import { formatMeasure } from '../../../sim/format/text/measure-name.ts';
 import { capitalize } from '../../../sim/format/text/number-format.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import {
   STATUS_OF,
@@ -15,7 +16,7 @@ import {
   formatValues,
   statusOfRow,
 } from '../../comparison/comparison-texts.ts';
-import type { Comparison, ComparisonRow } from '../../comparison/comparison.ts';
+import type { Comparison, ComparisonCell, ComparisonRow } from '../../comparison/comparison.ts';
 import { formatInvalidRows, formatRowWarnings } from '../../comparison/row-warnings.ts';
 import { runCommand } from '../../rerun.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
@@ -26,6 +27,7 @@ import { measureChart } from './measure-chart.ts';
 
 const STYLE = `
 .answer { font-size: 16px; }
+:target { background: var(--violation-area); }
 .s0 { --series: var(--accent); }
 .s1 { --series: light-dark(#00795c, #1fb98f); }
 .s2 { --series: light-dark(#b36b00, #f2b84b); }
@@ -47,6 +49,9 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
   const { scenario, verdict, keys, columns, rows } = comparison;
   const linkOf = ({ failure }: ComparisonRow): string | undefined =>
     failure?.files.page === undefined ? undefined : linkTo(failure.files.page);
+  // Only a row's first failed run has a page, and a point may come from another.
+  const linkOfPoint = (row: ComparisonRow, { seed }: ComparisonCell): string =>
+    (seed === row.failure?.seed ? linkOf(row) : undefined) ?? `#${anchorOf(comparison, row, seed)}`;
   const answer = capitalize(formatAnswer(comparison).join(' '));
   const adjustments = formatAdjustments(comparison).join('; ');
   const warnings = formatRowWarnings(comparison).map((text) => `<p>${escapeHtml(text)}</p>`);
@@ -64,13 +69,16 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     ...formatKeysWithoutEffect(comparison).map((text) => `<p>${escapeHtml(capitalize(text))}.</p>`),
     '<section class="charts">',
     ...columns.flatMap((_, at) =>
-      isWorthCharting(comparison, at) ? measureChart(comparison, at, linkOf) : [],
+      isWorthCharting(comparison, at) ? measureChart(comparison, at, linkOfPoint) : [],
     ),
     '</section>',
     '<h2>Values</h2>',
     ...valueTable(comparison, linkOf),
     ...(warnings.length === 0 ? [] : ['<h2>Warnings</h2>', ...warnings]),
     ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', ...failures]),
+    '<details><summary>The worst run of each value</summary>',
+    ...rows.flatMap((row) => worstRuns(comparison, row)),
+    '</details>',
     '</main>',
     '',
   ].join('\n');
@@ -116,6 +124,30 @@ function failureCard(comparison: Comparison, row: ComparisonRow, link: string | 
     `<p>${escapeHtml(message)} <span class="soft">${escapeHtml(`Expected: ${expected}. Actual: ${seen}.`)}</span></p>`,
     `<p><code>${escapeHtml(runCommand(seed, row.rerun))}</code></p></article>`,
   ];
+}
+
+/** Lists the runs from which the cells of a row come, each with its values and its command. */
+function worstRuns(comparison: Comparison, row: ComparisonRow): string[] {
+  const cells = comparison.columns.flatMap((column, at) => {
+    const cell = row.cells[at];
+    return cell?.seed === undefined
+      ? []
+      : [
+          {
+            seed: cell.seed,
+            text: `${formatMeasure(column.measure)}, ${column.statistic} ${formatCell(column, cell)}`,
+          },
+        ];
+  });
+  return groupBy(cells, ({ seed }) => String(seed)).map((alike) => {
+    const { seed } = alike[0];
+    const title = `${formatValues(comparison, row)}, seed ${seed}: ${alike.map(({ text }) => text).join('; ')}`;
+    return `<p id="${anchorOf(comparison, row, seed)}">${escapeHtml(title)}<br><code>${escapeHtml(`${runCommand(seed, row.rerun)} --report`)}</code></p>`;
+  });
+}
+
+function anchorOf({ rows }: Comparison, row: ComparisonRow, seed: ComparisonCell['seed']): string {
+  return `row-${rows.indexOf(row) + 1}-seed-${Number(seed)}`;
 }
 
 function linked(text: string, url: string | undefined, kind = ''): string {

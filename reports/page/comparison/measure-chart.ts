@@ -38,12 +38,12 @@ interface Scale {
 
 /**
  * Draws one column of a comparison against the values of its first key, with a line for each combination of the other
- * keys. `linkOf` returns the URL of a row's failed run, if it has a page.
+ * keys. `linkOf` returns the URL that leads to the run of a point.
  */
 export function measureChart(
   comparison: Comparison,
   index: number,
-  linkOf: (row: ComparisonRow) => string | undefined,
+  linkOf: (row: ComparisonRow, cell: ComparisonCell) => string,
 ): string[] {
   const { keys, rows } = comparison;
   const column = comparison.columns[index];
@@ -80,8 +80,7 @@ export function measureChart(
     const { row, value, isMissed } = point;
     const title = escapeHtml(`${formatValues(comparison, row)}: ${formatCell(column, point)}`);
     const dot = `<circle class="${colourOf(seriesOf(row))}${isMissed ? ' missed' : ''}" cx="${x(row.values[0])}" cy="${scale.y(value)}" r="5"><title>${title}</title></circle>`;
-    const link = isMissed || row.verdict === 'violated' ? linkOf(row) : undefined;
-    return link === undefined ? dot : `<a href="${escapeHtml(link)}">${dot}</a>`;
+    return `<a href="${escapeHtml(linkOf(row, point))}">${dot}</a>`;
   });
   const name = capitalize(formatMeasure(column.measure));
   const legend = series.map(
