@@ -25,6 +25,7 @@ const PARSED_ONLY = new Set([
   'check',
   'go',
   'service',
+  '--changed',
 ]);
 
 /** Returns the anchors that GitHub generates for a page's headings. */
@@ -153,6 +154,8 @@ describe('the README and the manual', () => {
     if (argv.some((word) => PARSED_ONLY.has(word)) || argv.includes('--queue')) return;
     // Only the launcher loads the bundle in which the cluster has probes. runner/coverage tests that.
     if (argv.includes('--coverage') && !argv.includes('--system')) return;
+    // An upgrade of the cluster needs the checkout's history. runner/built-in tests that.
+    if (argv.includes('--upgrade-from') && !argv.includes('--system')) return;
     const sandbox = new Sandbox();
     // The launcher applies the bug. This test only checks that a bug of that name exists.
     const mutant = argv[argv.indexOf('--mutant') + 1] ?? '';

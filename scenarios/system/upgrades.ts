@@ -20,7 +20,7 @@ const ALSO_CHECKED = ['no-crash', 'linearizable', 'read-your-writes', 'serves', 
 /** Returns a scenario whose controllers start with the code of a commit, and are upgraded, or else an error message. */
 export function upgradedScenario(scenario: Scenario, commit: string): Scenario | string {
   if (scenario.system !== 'controllers')
-    return `--upgrade-from needs controllers, but ${scenario.name} can have plain Raft members`;
+    return `--upgrade-from needs controllers, but with these options, ${scenario.name} can have plain Raft members`;
   const { shrunkWith, ...rest } = scenario;
   if (scenario.upgradeFrom !== undefined && shrunkWith !== undefined)
     return { ...scenario, upgradeFrom: commit };

@@ -55,7 +55,7 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
     ...section('Measures', measureTables(summary, parts.properties)),
     ...section('Coverage', coverageTable(summary)),
     ...section('All properties', propertyTable(summary, parts.properties)),
-    ...section('Slowest seeds', slowest(parts)),
+    ...section('Seeds that took the longest to simulate', slowest(parts)),
     '</main>',
     '',
   ].join('\n');
@@ -120,7 +120,7 @@ function checklist(summary: CampaignSummary): string[] {
 
 function slowest({ slowest: seeds, rerun }: CampaignPageParts): string[] {
   return table(
-    ['seed', 'time', 'events', 'command'],
+    ['seed', 'real time', 'events', 'command'],
     seeds.map(({ seed, realMs, events }) => [
       escapeHtml(String(seed)),
       escapeHtml(duration(realMs)),

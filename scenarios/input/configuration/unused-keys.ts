@@ -73,7 +73,7 @@ export const UNUSED_CTRL_KEYS: readonly AnyField[] = [
   optional(
     'listener',
     text('where to listen, as in tls:0.0.0.0:1280', '\\S+'),
-    'No effect: see advertiseAddress.',
+    'A real controller requires this address, and listens at it. No effect in a simulation.',
   ),
   optional('endpointsFile', path, 'No effect.'),
   optional('dialer', anything, 'How OpenZiti dials. No effect: messages need no connection here.'),

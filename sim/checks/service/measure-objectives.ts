@@ -50,7 +50,7 @@ export function byMeasure<T>(objectives: Readonly<Record<string, T>>): readonly 
 export function measureObjectiveProperties(objectives: MeasureObjectives): readonly PropertyInfo[] {
   return byMeasure(objectives).map(([measure, limits]) => ({
     id: measureObjectiveId(measure),
-    sentence: `The measure \`${measure}\` is within its limits.`,
+    sentence: `The measure \`${measure}\` must stay within its limits.`,
     requirements: [],
     kind: 'always',
     objective: { measure, limits },

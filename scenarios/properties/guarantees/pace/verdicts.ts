@@ -17,7 +17,7 @@ const EXPECTED: Readonly<Record<PaceProperty, string>> = {
   'no-needless-timers': 'no timer without a reason',
   'work-gets-done': 'progress',
   'steps-wait-for-nothing': 'a step that does all that its input has made possible',
-  'steps-waste-nothing': 'one of the usual causes',
+  'steps-waste-nothing': 'a step that does only what its input calls for',
   'work-is-on-schedule': 'progress',
 };
 
