@@ -35,7 +35,8 @@ try {
   const [entry = ''] = process.argv.splice(2, 1);
   const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
   if (!isCheckout && !existsSync(new URL('../dist/command.mjs', import.meta.url))) end('usage', NOT_BUILT, 2);
-  if (!isSupervised && entry === 'sim' && needsSupervisor(process.argv.slice(2))) await runSupervised(entry);
+  const supervision = !isSupervised && entry === 'sim' ? supervisionFor(process.argv.slice(2)) : null;
+  if (supervision !== null) await runSupervised(entry, supervision === 'repeat');
   const coverage = wantsCoverage(process.argv.slice(2));
   const program = isCheckout
     ? await fromSources(entry, coverage)
@@ -50,35 +51,39 @@ try {
 }
 
 /**
- * Whether the arguments ask for runs of a system that may have programs. A child process would lack this one's debugger and
- * its further descriptors, and could not read a pipe a second time.
+ * Says what a supervisor can do if a program aborts the command that these arguments ask for: repeat its runs, only report
+ * the abort, or nothing. A child process would lack this one's debugger and its further descriptors.
  *
  * @param {readonly string[]} argv
+ * @returns {'repeat' | 'report' | null}
  */
-function needsSupervisor(argv) {
-  const [first = ''] = argv;
-  const words = argv.flatMap((word) => (word.startsWith('--') ? word.split(/=(.*)/s, 2) : [word]));
+function supervisionFor(argv) {
+  const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+  const [first = ''] = own;
+  const words = own.flatMap((word) => (word.startsWith('--') ? word.split(/=(.*)/s, 2) : [word]));
   const namesFile = words.some(
     (word, at) => word === '--system' || (word === '--scenario' && /[./\\]/.test(words[at + 1] ?? '')),
   );
-  const isRun = first === 'replay' || ((first === 'run' || first.startsWith('-')) && namesFile);
   const isDebugged = /--inspect|bootloader/.test(
     `${process.execArgv.join()} ${process.env['NODE_OPTIONS'] ?? ''}`,
   );
-  return (
-    isRun && !isDebugged && !words.some((word) => /^(?:\/dev\/|\/proc\/|--(?:queue|break|vary))/.test(word))
-  );
+  if (isDebugged || words.some((word) => /^(?:\/dev\/|\/proc\/|--(?:break|in-place|help))/.test(word)))
+    return null;
+  if (first === 'replay' || ((first === 'run' || first.startsWith('-')) && namesFile))
+    return words.some((word) => /^--(?:queue|vary)/.test(word)) ? 'report' : 'repeat';
+  return first === 'check' || (['explain', 'mutants'].includes(first) && namesFile) ? 'report' : null;
 }
 
 /**
  * Runs the command in a child process, and ends as that does. Returns only if it cannot be supervised.
  *
  * @param {string} entry
+ * @param {boolean} repeats
  */
-async function runSupervised(entry) {
+async function runSupervised(entry, repeats) {
   const supervisor = await import('./supervise.mjs');
   forward = supervisor.forward;
-  const ending = await supervisor.supervise([entry, ...process.argv.slice(2)]);
+  const ending = await supervisor.supervise([entry, ...process.argv.slice(2)], repeats);
   forward = undefined;
   if (ending === null) return;
   if (typeof ending === 'number') process.exit(ending);

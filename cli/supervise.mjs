@@ -21,6 +21,9 @@ const ABORT_SIGNALS = ['SIGABRT', 'SIGTRAP', 'SIGILL', 'SIGSEGV', 'SIGBUS'];
 /** The exit codes of an abort and of a breakpoint on Windows. */
 const ABORT_CODES = [134, 0x8000_0003];
 
+const LIKELY_CAUSE =
+  'A program has probably asked for more memory than V8 can give. A plain run or campaign of its system names the step';
+
 /** @type {import('node:child_process').ChildProcess | undefined} */
 let child;
 
@@ -38,9 +41,10 @@ export function forward(signal) {
  * if there is no temporary folder. Throws if an abort is not caused by one step of a program.
  *
  * @param {readonly string[]} argv the arguments of `launch.mjs`
+ * @param {boolean} repeats whether the command can repeat the seeds that were running
  * @returns {Promise<number | NodeJS.Signals | null>}
  */
-export async function supervise(argv) {
+export async function supervise(argv, repeats) {
   const record = openRecord();
   if (record === null) return null;
   process.on('SIGHUP', () => child?.kill('SIGHUP'));
@@ -54,6 +58,7 @@ export async function supervise(argv) {
       throw abortError(aborted.seeds, 'The seeds that were repeated did not abort it again');
     }
     const { seeds, steps } = readRecord(record);
+    if (!repeats) throw abortError(seeds, LIKELY_CAUSE);
     if (starts === MAX_STARTS || (aborted !== undefined && steps.length === 0))
       throw abortError(seeds, 'No single step of a program was found to cause it');
     if (aborted === undefined)

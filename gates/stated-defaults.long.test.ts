@@ -152,7 +152,7 @@ it('has the default of every option', () => {
 describe.each(Object.entries(SYSTEMS))('%s', (_name, definitionOf) => {
   const project = () => temporaryProject({ 'relay.mjs': RELAY, 'counter.mjs': COUNTER });
 
-  it.each(['chaos', 'recovery'])('runs the same with %s as the number of its default', async (option) => {
+  it.each(['duration', 'recovery'])('runs the same with %s as the number of its default', async (option) => {
     const folder = project();
     const stated = { [option]: DEFAULTS[option].find((value) => typeof value === 'number') };
     const [plain, explicit] = [definitionOf({}, folder), { ...definitionOf({}, folder), ...stated }];
@@ -168,8 +168,8 @@ describe.each(Object.entries(SYSTEMS))('%s', (_name, definitionOf) => {
       ),
     );
     await fc.assert(
-      fc.asyncProperty(spellings, fc.constantFrom('chaos', 'duration'), async (all, omitted) => {
-        const definition = { ...all, [omitted]: undefined, ...definitionOf(OF_NODES, folder) };
+      fc.asyncProperty(spellings, async (all) => {
+        const definition = { ...all, ...definitionOf(OF_NODES, folder) };
         expect(await outcomeOf(definition)).toEqual(expected);
       }),
       { seed: 1, numRuns: 3, endOnFailure: true },

@@ -62,14 +62,9 @@ const asking = (afterSending: string) =>
       return input.kind === 'request' ? [...open, input.id] : open;
     } } } }`;
 
+const COUNTS = "properties: [always('p', (world) => world.state('a')?.count !== -1)]";
+
 const WARNINGS: Record<string, Case> = {
-  'a public service that has no mock': {
-    wrong: '...service',
-    right:
-      "...serviceOf(program('./app.mjs'), { api: httpService({ host: 'metrics.example', faults: [], routes: { 'GET /': () => ({}) } }) })",
-    files: { 'app.mjs': server("await fetch('https://metrics.example/').catch(() => {})") },
-    says: 'app never reached metrics.example',
-  },
   'an error that only restart accepts': {
     wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
     right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",
@@ -141,14 +136,9 @@ const WARNINGS: Record<string, Case> = {
     scenario: ['generate: [faults, requests]\nduration: 5s', 'generate: [all]'],
     says: 'write generate: [all]',
   },
-  'an invariant that ignores its argument': {
-    wrong: "...machines, properties: [always('p', () => true)]",
-    right: '...machines',
-    says: 'reads nothing from its argument',
-  },
-  'an invariant on a node that does nothing': {
-    wrong: "...machines, properties: [always('p', (world) => world.state('b')?.count !== -1)]",
-    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
+  'an invariant on a state that never changes, which may be meant': {
+    wrong: `...machines, nodes: { a: replying('ok', 0) }, ${COUNTS}`,
+    right: `...machines, nodes: { a: replying('ok', 1) }, ${COUNTS}`,
     says: 'which no step has changed',
   },
   'timers in milliseconds': {

@@ -13,7 +13,7 @@ import type { ExcusedChecks } from '../../sim/index.ts';
 /** The user has listed the cause or the id of a finding in the accept file. */
 export const ACCEPTED = defineExcuse({ effect: 'exempt', cause: 'as an accepted finding' });
 
-/** `check` promises nothing for the differences that `docs/your-code/check-verdicts.md` lists as minor. */
+/** `check` promises nothing for the differences that `docs/your-code/check-findings.md` lists as minor. */
 export const MINOR = defineExcuse({ effect: 'exempt', cause: 'as a minor finding' });
 
 /** A route that may change data, and was not checked. */
@@ -32,14 +32,17 @@ export interface UnracedPair {
 export const OUT_OF_TIME = 'the time ran out';
 /** The reason given for a route whose method promises a change that none of its requests has made. */
 export const NEVER_CHANGED = 'none of its requests changed any data';
-/** The reason given for a route that has changed data only when its request was no longer watched. */
-export const WRITES_LATE = 'it writes only after its response, later than Lockstep waits';
+/** The reason given for a route that has changed data when its request was no longer watched. */
+export const WRITES_LATE = 'it writes after its response, later than Lockstep waits';
 /** The end of the note about a Redis database that is too large for a copy. */
 export const EMPTY_COPY = 'its copy started empty (--disposable uses the original)';
 /** Like {@link OUT_OF_TIME}, for a budget in experiments. */
 export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 /** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
 export const LEFT_BY_STALL = 'a process stalled before the remaining experiments';
+
+/** With a route after it, this entry of the accept file allows the gaps that no test may be able to close. */
+export const UNCHECKED = 'unchecked ';
 
 /** The name of the claim that a check leaves the user's own data alone. */
 export const ORIGINALS = 'the original databases';
@@ -99,13 +102,15 @@ export interface CheckReport {
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
-  /** The routes that lack a test for a refusal, which may or may not be due to a limit. They do not affect the verdict. */
+  /** The routes that lack a test for a refusal, which may or may not be due to a limit. */
   readonly possibleLimits?: readonly UncheckedRoute[];
-  /** For a check in place: the routes with some calls that it cannot interrupt. They do not affect the verdict. */
+  /** For a check in place: the routes with some calls that it cannot interrupt. */
   readonly uninterruptedRoutes?: readonly UncheckedRoute[];
-  /** For a check in place: the routes that never had their experiments on the same copies. They do not affect the verdict. */
+  /** For a check in place: the routes that never had their experiments on the same copies. */
   readonly unracedPairs?: readonly UnracedPair[];
-  /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
+  /** The routes for which the accept file allows these three kinds of gap, or the lack of a test. `*` stands for all. */
+  readonly waivedRoutes?: readonly string[];
+  /** The registered routes that may change data, and that no test calls. */
   readonly untestedRoutes?: readonly string[];
   /** In the simulation: the hosts that requests have called, and that no node stands for. */
   readonly missingHosts?: readonly MissingHost[];
@@ -159,6 +164,23 @@ export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly Unch
   return [...unchecked, ...partlyChecked];
 }
 
+/** The routes with no test, a possible limit, an uninterrupted call or an unraced partner, unless the accept file allows that. */
+export function routesWithOpenGaps(report: CheckReport): readonly string[] {
+  const { possibleLimits = [], uninterruptedRoutes = [], unracedPairs = [], waivedRoutes = [] } = report;
+  if (waivedRoutes.includes('*')) return [];
+  const gaps = [
+    ...(report.untestedRoutes ?? []).map((route) => [route]),
+    ...[...possibleLimits, ...uninterruptedRoutes].map(({ route }) => [route]),
+    ...unracedPairs.map(({ routes }) => routes),
+  ];
+  return [...new Set(gaps.filter((routes) => !routes.some((route) => waivedRoutes.includes(route))).flat())];
+}
+
+/** The minor findings that only the user can judge. */
+export function doubtfulFindings({ minor }: Pick<CheckReport, 'minor'>): readonly ReportedFinding[] {
+  return minor.filter(({ isDoubtful }) => isDoubtful === true);
+}
+
 /**
  * The tables that were taken for logs, and in which a request has lost a row although it reported success. Another program
  * may rely on such a table, as on an outbox, and only the user knows.
@@ -177,7 +199,7 @@ export function excusedFindings({
 }: Pick<CheckReport, 'accepted' | 'minor'>): readonly ExcusedChecks[] {
   return [
     { effect: ACCEPTED.effect, cause: ACCEPTED.cause, checks: accepted.length },
-    { effect: MINOR.effect, cause: MINOR.cause, checks: minor.length },
+    { effect: MINOR.effect, cause: MINOR.cause, checks: minor.length - doubtfulFindings({ minor }).length },
   ].filter(({ checks }) => checks > 0);
 }
 
@@ -203,6 +225,9 @@ export function checkVerdict(report: CheckReport): Verdict {
         ...unproven,
         ...(report.omissions ?? []),
         ...doubtfulTables(report),
+        ...doubtfulFindings(report).map(({ id }) => id),
+        ...routesWithOpenGaps(report),
+        ...(report.missingHosts ?? []).map(({ host }) => host),
         ...(cutShort === undefined ? [] : ['the remaining experiments']),
         ...(report.mayHaveChangedOriginal === true ? [ORIGINALS] : []),
       ]),

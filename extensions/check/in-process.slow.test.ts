@@ -8,6 +8,7 @@ import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { plainPaint } from '../../reports/index.ts';
 import { NO_METER, NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { WorkPlan } from '../../runner/host/progress.ts';
+import { checkVerdict } from './check-report.ts';
 import type { ProvenFinding } from './check-report.ts';
 import { USUAL_SYSTEM, check } from './check.ts';
 import type { CheckRequest } from './check.ts';
@@ -208,6 +209,19 @@ it('names a host that the simulation lacks, with a node that makes the check pos
     missingHosts: [],
     findings: [{ id: 'repeat PUT /limit' }],
   });
+});
+
+it.each([
+  [1000, []],
+  [3000, ['PUT /limit writes limits after its response, later than Lockstep waits']],
+])('is complete only if it has waited for a write %i ms after the response', async (delay, omissions) => {
+  const service = SERVICE.replace(
+    "db.prepare('update limits set daily = daily + 50').run();",
+    `{ db.exec('insert or replace into limits values (2, 5)'); setTimeout(() => db.exec('update limits set daily = 5'), ${delay}); }`,
+  );
+  const report = await check(REQUEST, project({ flow: FLOW, files: { 'app.cjs': service } }).host);
+  expect(report).toMatchObject({ omissions, findings: [] });
+  expect(checkVerdict(report).isComplete).toBe(omissions.length === 0);
 });
 
 it("gives no call the line of a compiler's helper, and marks that of a lazy query as approximate", async () => {

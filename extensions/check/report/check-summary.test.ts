@@ -1,3 +1,4 @@
+import { checkVerdict } from '../check-report.ts';
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../../reports/index.ts';
 import { OUT_OF_TIME, checkResult } from '../check-report.ts';
@@ -152,4 +153,28 @@ it.each([
     `missing host ${host}:${port} is called, but not simulated; add it to the nodes in system.ts:\n ${node}`,
   );
   expect(checkDocument(report)).toMatchObject({ missingHosts: [{ host, port }] });
+});
+
+const GAP = { route: 'PUT /a', reason: 'a reason' };
+
+it.each<Partial<CheckReport>>([
+  { untestedRoutes: ['PUT /a'] },
+  { possibleLimits: [GAP] },
+  { uninterruptedRoutes: [GAP] },
+  { unracedPairs: [{ routes: ['PUT /a', 'PUT /b'], reason: 'a reason' }] },
+])('is incomplete with %j, unless the accept file allows that', (gap) => {
+  const isComplete = (...accept: string[]) => {
+    const { waivedRoutes } = new Results(
+      { accept, ignore: [], prefix: null, requiresComplete: false },
+      '.',
+    ).report('');
+    return checkVerdict(reportOf({ 'PUT /b': RAN }, { ...gap, waivedRoutes })).isComplete;
+  };
+  expect([isComplete(), isComplete('unchecked PUT /c')]).toEqual([false, false]);
+  expect([isComplete('unchecked PUT /a'), isComplete('unchecked *')]).toEqual([true, true]);
+});
+
+it('is incomplete if a request has called a host that the simulation lacks', () => {
+  const missingHosts = [{ host: 'api.test', port: 443 }];
+  expect(checkVerdict(reportOf({ 'PUT /a': RAN }, { missingHosts })).isComplete).toBe(false);
 });

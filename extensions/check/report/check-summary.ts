@@ -1,3 +1,4 @@
+import { shownId } from '../experiments/verdict/finding.ts';
 import { count, duration, formatCount, printable } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
 import {
@@ -5,7 +6,10 @@ import {
   OUT_OF_EXPERIMENTS,
   OUT_OF_TIME,
   checkVerdict,
+  UNCHECKED,
+  doubtfulFindings,
   doubtfulTables,
+  routesWithOpenGaps,
   gapsOf,
 } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
@@ -176,6 +180,27 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   }
 }
 
+/** What only the user can decide, each with its declaration. */
+function undecidedLines(report: CheckReport): string[] {
+  const { acceptFile } = report;
+  const [route] = routesWithOpenGaps(report);
+  return [
+    ...doubtfulTables(report).map(
+      (name) =>
+        `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
+    ),
+    ...doubtfulFindings(report).map(
+      (finding) =>
+        `${shownId(finding)}: a minor finding that clients would notice (--verbose). If it is harmless, list this id under accept in ${acceptFile}`,
+    ),
+    ...(route === undefined
+      ? []
+      : [
+          `some routes, pairs, limits or faults were not checked. To allow that, list '${UNCHECKED}${route}' or '${UNCHECKED}*' under accept in ${acceptFile}`,
+        ]),
+  ];
+}
+
 /** Formats the findings, followed by the heading and by what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
   const { findings, minor, accepted, unproven, shard, logTables, acceptFile, untestedRoutes = [] } = report;
@@ -219,13 +244,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
             ),
           ],
     ),
-    ...named(
-      'undecided',
-      doubtfulTables(report).map(
-        (name) =>
-          `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
-      ),
-    ),
+    ...named('undecided', undecidedLines(report)),
     ...named(
       'unproven',
       unproven.map(

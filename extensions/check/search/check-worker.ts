@@ -36,10 +36,11 @@ export class CheckWorker {
    * The real duration of the last successful start of the service, or 0 if there was none. It is never reset.
    */
   private startMs = 0;
-  /** This count, `findings` and `missingHosts` cover the current task, and are also returned if it is abandoned. */
+  /** This count, `findings`, `missingHosts` and `lateWrites` cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
   private missingHosts: readonly MissingHost[] = [];
+  private lateWrites: readonly string[] = [];
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -59,10 +60,11 @@ export class CheckWorker {
     this.experiments = 0;
     this.findings = [];
     this.missingHosts = [];
+    this.lateWrites = [];
     const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
-      const { findings, missingHosts, experiments, startMs } = this;
-      return { done, failure, findings, missingHosts, experiments, startMs };
+      const { findings, missingHosts, lateWrites, experiments, startMs } = this;
+      return { done, failure, findings, missingHosts, lateWrites, experiments, startMs };
     };
     try {
       if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
@@ -132,6 +134,7 @@ export class CheckWorker {
     } finally {
       this.experiments += used.lab?.experiments ?? 0;
       this.missingHosts = [...(used.lab?.tap.missingHosts.values() ?? [])];
+      this.lateWrites = used.lab?.tap.lateWrites.sentences ?? [];
     }
   }
 

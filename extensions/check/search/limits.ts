@@ -2,7 +2,8 @@ import type { ProbeEnd } from '../experiments/probes/probe.ts';
 import type { Refusal } from '../experiments/probes/refusal.ts';
 import type { UncheckedRoute } from '../check-report.ts';
 
-const FORBIDDEN = 403;
+/** These say who may send a request, or that what it names does not exist. */
+const NO_LIMITS = [401, 403, 404];
 
 /**
  * Keeps account of the limits that no race has tested. A route has a *limit* if it refuses a request after reading what
@@ -35,7 +36,7 @@ export class Limits {
   get untested(): readonly (UncheckedRoute & Pick<Refusal, 'isCertain'>)[] {
     return [...this.refusals].flatMap(([id, { route, status, tables, isCertain }]) => {
       const limited = tables.filter((table) => this.writes.get(route)?.includes(table));
-      const isLikely = isCertain || (route.startsWith('POST ') && status !== FORBIDDEN);
+      const isLikely = isCertain || (route.startsWith('POST ') && !NO_LIMITS.includes(status));
       if (this.competed.has(id) || limited.length === 0 || !isLikely) return [];
       const reason = `it responds with ${status} after reading ${tables.join(', ')}, but no two requests competed for that: add a test in which one request succeeds, and the next gets ${status} because of it`;
       return { route, reason, isCertain };

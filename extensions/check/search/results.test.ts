@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
-import { ACCEPTED, MINOR, excusedFindings } from '../check-report.ts';
+import { ACCEPTED, MINOR, doubtfulFindings, excusedFindings } from '../check-report.ts';
 import { Results, reported } from './results.ts';
 import { NOTHING_ACCEPTED, findingOf, plannedOf } from './testing/scripted-search.ts';
 
@@ -26,6 +26,12 @@ testExcuse(ACCEPTED, {
 testExcuse(MINOR, {
   alone: () => outcomeOf([findingOf('race a', 0)]),
   withBug: () => outcomeOf([findingOf('race a', 0), findingOf('race a', 60)]),
+});
+
+it('reports the doubtful example of a minor finding, unless its id is accepted', () => {
+  const examples = [findingOf('race a', 0), { ...findingOf('race a', 0), isDoubtful: true }];
+  expect(doubtfulFindings(resultsOf(examples, []).report(''))).toHaveLength(1);
+  expect(doubtfulFindings(resultsOf(examples, ['race a']).report(''))).toEqual([]);
 });
 
 it('divides findings into major, minor and accepted ones, in whichever order they appear', () => {

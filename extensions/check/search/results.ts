@@ -6,6 +6,7 @@ import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { Accepted } from '../accept-file.ts';
 import { Causes, causeId, widened } from '../causes/causes.ts';
 import type { Cause } from '../causes/causes.ts';
+import { UNCHECKED } from '../check-report.ts';
 import type { CheckReport, MajorFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
 import { routesOf } from '../shard.ts';
 import { Limits } from './limits.ts';
@@ -26,6 +27,7 @@ export type ReportedResults = Pick<
   | 'partlyChecked'
   | 'possibleLimits'
   | 'minor'
+  | 'waivedRoutes'
   | 'accepted'
   | 'covered'
   | 'probes'
@@ -214,7 +216,14 @@ export class Results {
       unchecked: routes.filter(({ route }) => !this.checked.has(route)),
       partlyChecked: routes.filter(({ route }) => this.checked.has(route)),
       possibleLimits: limits.flatMap(({ route, reason }) => (gaps.has(route) ? [] : { route, reason })),
-      minor: groups.flatMap(([worst]) => (worst.finding.harm === 0 && isNew(worst) ? reported(worst) : [])),
+      minor: groups.flatMap(([worst, ...others]) =>
+        worst.finding.harm === 0 && isNew(worst)
+          ? reported([worst, ...others].find(({ finding }) => finding.isDoubtful) ?? worst)
+          : [],
+      ),
+      waivedRoutes: accept.flatMap((entry) =>
+        entry.startsWith(UNCHECKED) ? entry.slice(UNCHECKED.length) : [],
+      ),
       accepted: [...new Set(accepted.flat().map(({ finding }) => finding.id))].sort(),
       covered: covered.filter(({ causeIds }) => causeIds.length > 0),
       probes: { done: this.done, skipped: this.skipped, left: this.waiting.size },

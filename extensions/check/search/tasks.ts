@@ -77,6 +77,8 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly findings: readonly CheckFinding[];
   /** The hosts that requests have failed to find in the task's simulation. */
   readonly missingHosts?: readonly MissingHost[];
+  /** One sentence for each write that has come after its experiment in that simulation. */
+  readonly lateWrites?: readonly string[];
   readonly experiments: number;
   /** The real time that the last start of the service took, in milliseconds. */
   readonly startMs: number;

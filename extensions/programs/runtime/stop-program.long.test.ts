@@ -135,6 +135,24 @@ it('writes a trace of a run that aborts V8, which replays to the same failure', 
   expect(fieldOf(replay.stdout, 'violation')).toMatchObject(fieldOf(stdout, 'violation'));
 });
 
+it.each([
+  ['check', '--system', './system.mjs'],
+  ['explain', '--system', './system.mjs', '--seed', '1'],
+])('names the abort of V8 that ends %s', (...args) => {
+  const cwd = temporaryProject({
+    'system.mjs': `import { defineSystem, httpClient, program } from 'lockstep';
+      const nodes = { app: program('./app.mjs'), ann: httpClient() };
+      export default defineSystem({ nodes, requests: { ann: [{ url: 'http://app/', method: 'POST' }] } });`,
+    'app.mjs': `(await import('node:http')).createServer(() => 'x'.repeat(2e8).split('')).listen(80);`,
+  });
+  const { status, stderr } = spawnSync(process.execPath, [resolve('cli/lockstep.mjs'), ...args], {
+    cwd,
+    encoding: 'utf8',
+  });
+  expect(stderr).toMatch(/V8 aborted the process.*more memory than V8 can give/);
+  expect(status).toBe(5);
+});
+
 /** The user CPU time of the process that a supervisor has started. */
 function cpuSeconds(supervisor: number | undefined): number {
   const pid = readFileSync(`/proc/${supervisor}/task/${supervisor}/children`, 'utf8').trim();

@@ -68,9 +68,9 @@ it.each([
   expect(fields.obligations().filter(({ isMet }) => !isMet)).toHaveLength(warnings);
 });
 
-it('warns of a condition that reads only absent fields', () => {
+it('doubts a condition that reads only absent fields', () => {
   expect(unmetBy((world) => world.state('a').phase)).toMatchObject([
-    { id: 'each field that p reads', isWarning: true },
+    { id: 'each field that p reads', needsCampaign: true },
   ]);
 });
 

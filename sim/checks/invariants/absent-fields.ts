@@ -6,6 +6,12 @@ import type { FieldRead } from './field-reads.ts';
 /** The number of reads after which a run no longer probes each check of a suspect condition. */
 const MAX_COST = 50_000;
 
+/** Matches a condition that plainly is no check, such as the placeholder in a system that only `check` uses. */
+const CONSTANT = /^\(\)\s*=>\s*(?:true|!0)\s*$/;
+
+/** What a node has done since its start: taken a step, or also changed its state. */
+export type NodeActivity = 'stepped' | 'changed';
+
 /**
  * Finds the fields that a condition reads although they never exist, such as misspelt ones, and a condition that sees
  * nothing happen. It probes a sample of the checks, and every check while a field is suspect, so that a field which is
@@ -13,6 +19,7 @@ const MAX_COST = 50_000;
  */
 export class AbsentFields {
   private readonly property: string;
+  private readonly isConstant: boolean;
   private readonly values: AbsentValues;
   private readonly reads = new FieldReads((field, value) => this.values.record(field, value));
   private checks = 0;
@@ -22,6 +29,7 @@ export class AbsentFields {
   /** `source` is the text of the condition's functions. */
   constructor(property: string, source: string) {
     this.property = property;
+    this.isConstant = CONSTANT.test(source);
     this.values = new AbsentValues(property, source);
   }
 
@@ -70,30 +78,30 @@ export class AbsentFields {
 
   /**
    * Returns the obligation that the condition sees something happen in some run. Without that, its checks repeat the first
-   * one. `hasChanged` says whether a step has changed a node's state in this run.
+   * one. `activityOf` says what a node has done in this run.
    */
-  activity(hasChanged: (node: string) => boolean): readonly ObligationResult[] {
-    const { fields, statesRead, hasSeenData } = this.reads;
+  activity(activityOf: (node: string) => NodeActivity | undefined): readonly ObligationResult[] {
+    const { fields, statesRead, hasSeenData, searchedLists } = this.reads;
     const id = `the check of ${this.property}`;
-    if (this.checks === 0) return [];
+    if (this.checks === 0 || this.isConstant) return [];
+    const unmet = { id, isMet: false, needsCampaign: true } as const;
     if (fields.size === 0) {
       const remedy =
         'Take the states and responses from that argument, because variables outside it never change.';
-      return [{ id, isMet: false, reason: 'reads nothing from its argument', remedy, isWarning: true }];
+      return [{ id, isMet: false, reason: 'because it reads nothing from its argument', remedy }];
     }
+    const activities = [...statesRead].map(activityOf);
     const readsMore = ['responses', 'now', 'clock'].some((field) => fields.has(`world ${field}`));
-    if (readsMore || [...statesRead].some(hasChanged)) return [{ id, isMet: true, reason: '' }];
+    if (readsMore || activities.includes('changed')) return [{ id, isMet: true, reason: '' }];
     if (!hasSeenData) return [];
-    const reason = `reads only the state of ${[...statesRead].join(', ')}, which no step has changed`;
-    return [
-      {
-        id,
-        isMet: false,
-        reason,
-        remedy: 'See whether the requests, messages and timers reach it.',
-        isWarning: true,
-      },
-    ];
+    const subject = `reads only the state of ${[...statesRead].join(', ')}`;
+    const remedy = 'See whether the requests, messages and timers reach it.';
+    if (searchedLists === 'empty')
+      return [{ ...unmet, reason: `because it ${subject}, in which it searches only empty lists`, remedy }];
+    if (!activities.includes('stepped'))
+      return [{ ...unmet, reason: `because it ${subject}, which has taken no step`, remedy }];
+    // A state such as a count of errors is meant to stay as it is.
+    return [{ id, isMet: false, reason: `${subject}, which no step has changed`, remedy, isWarning: true }];
   }
 
   /** A field is suspect if it cannot exist, if a similar one is never read, or if the condition has seen no data at all. */
@@ -132,8 +140,8 @@ export class AbsentFields {
     if (isFixed(read)) return { id, isMet: false, reason: 'is always absent', isWarning: true, ...hint };
     if (similar !== null)
       return { id, isMet: false, reason: 'which is always absent', needsCampaign: true, ...hint };
-    const reason = `is always absent, such as ${path}.${field}`;
-    return { id: this.blindness, isMet: false, reason, isWarning: true };
+    const reason = `which is always absent, such as ${path}.${field}`;
+    return { id: this.blindness, isMet: false, reason, needsCampaign: true };
   }
 }
 

@@ -13,6 +13,7 @@ import type { StateView } from './state-view.ts';
 import type { WorldView } from '../property/world-view.ts';
 import { HIDDEN_STATE, trackAccess } from './track-access.ts';
 import { AbsentFields } from './absent-fields.ts';
+import type { NodeActivity } from './absent-fields.ts';
 import { GuardedEvaluation } from './guarded-evaluation.ts';
 import type { ObligationResult } from '../property/obligations.ts';
 
@@ -184,8 +185,7 @@ export function conditionMonitor(
   let nodeCount = -1;
   let result: unknown;
   const absent = new AbsentFields(propertyIdOf(sentence), [invariant.holds, remember].join('\n'));
-  /** Whether a step has changed the state of each node. */
-  const changed: boolean[] = [];
+  const activities: NodeActivity[] = [];
   // The probe has a view of its own, so that its reads do not count as those of a check.
   const probed = Object.assign(stateViewOf(view), { responses: responses.all });
   const probe = (): void =>
@@ -275,14 +275,15 @@ export function conditionMonitor(
     hasReadTime: seen.hasReadTime,
     onlyHidden: seen.onlyHidden,
     noteStep(node, before, after) {
-      if (before !== undefined && before !== after) changed[node] = true;
+      if (before !== undefined && activities[node] !== 'changed')
+        activities[node] = before === after ? 'stepped' : 'changed';
     },
     fieldObligations() {
       if (nodeCount >= 0) probe();
       return [
         ...guarded.obligations(propertyIdOf(sentence)),
         ...absent.obligations(),
-        ...absent.activity((name) => changed[probed.nodes.indexOf(name)] === true),
+        ...absent.activity((name) => activities[probed.nodes.indexOf(name)]),
       ];
     },
     whyCannotFail: () =>

@@ -48,6 +48,8 @@ export class FieldReads {
   cost = 0;
   /** Whether a probe has read any data: an element, or a field that exists in a state or a response. */
   hasSeenData = false;
+  /** Whether a probe has searched a list in a state, and whether such a list has ever had an element. */
+  searchedLists: 'none' | 'empty' | 'filled' = 'none';
   /** The nodes whose states a probe has read. */
   readonly statesRead = new Set<string>();
   /** Whether a probe has converted the body of a response from an object to a text or a number, which loses its data. */
@@ -111,6 +113,13 @@ export class FieldReads {
   ): unknown {
     const value: unknown = Reflect.get(object, key);
     this.hasConvertedBody ||= key === Symbol.toPrimitive && path === BODY && !Array.isArray(object);
+    if (
+      origin === 'state' &&
+      Array.isArray(object) &&
+      typeof value === 'function' &&
+      this.searchedLists !== 'filled'
+    )
+      this.searchedLists = object.length === 0 ? 'empty' : 'filled';
     // A condition may have kept a copy, and read it in a real check.
     if (typeof key === 'symbol' || !this.isProbing) return value;
     this.cost += 1;

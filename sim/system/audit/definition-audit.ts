@@ -11,6 +11,7 @@ import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import { DEFAULT_RECOVERY } from '../definition/normal-definition.ts';
 import type { SystemTemplate } from '../definition/system-definition.ts';
 import type { AuditedRun, WithAudit } from './audited-run.ts';
+import { effectAudit } from './effect-audit.ts';
 import { faultAudit } from './fault-audit.ts';
 import { consensusAudit, propertyAudit } from './property-audit.ts';
 import { requestAudit } from './request-audit.ts';
@@ -36,7 +37,7 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   headlines: ONLY_IN_REPORTS,
   requests: requestAudit,
   deployment: { noneBecause: 'The property deployment-completes is required.' },
-  faults: faultAudit,
+  faults: (run) => allAudits([faultAudit(run), effectAudit(run)]),
   network: IN_EVERY_RUN,
   diskModel: IN_EVERY_RUN,
   atMost: A_LIMIT,

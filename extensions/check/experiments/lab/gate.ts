@@ -1,5 +1,5 @@
 import type { Bytes, ConnectionUser, FailureCode, Transport } from '../../../programs/os/tcp/transport.ts';
-import type { Protocol, Unit } from '../protocols/protocol.ts';
+import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
 import type { Actor, Call, Origin, ServerKind } from './actor.ts';
 import type { TrackedConnection, Traffic } from './traffic.ts';
 
@@ -15,6 +15,8 @@ export interface GateOwner<Cause extends Origin> {
   onServer(action: () => void): void;
   /** Returns what the server gets in place of a unit. Default: its bytes. */
   substitute?(unit: Unit): Buffer;
+  /** An operation goes to the server that belongs to no request of a running experiment. */
+  unattributed?(cause: Cause | null, operation: Operation): void;
   /** The server has replied to a call. */
   replied(cause: Cause, call: Call): void;
 }
@@ -102,7 +104,10 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     const { operation } = unit;
     const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
     const call = isCall ? owner.traffic.begin(cause, operation, owner.server, this) : null;
-    if (operation !== null && call === null) owner.traffic.background();
+    if (operation !== null && call === null) {
+      owner.traffic.background();
+      owner.unattributed?.(cause, operation);
+    }
     if (call !== null && !owner.canBreak) Object.assign(call, { fault: null, isUnbreakable: true });
     if (call?.fault === 'break-before') {
       this.cut();

@@ -46,6 +46,10 @@ export class Traffic {
     this.owner = owner;
   }
 
+  get now(): Micros {
+    return this.owner.now();
+  }
+
   /** Forgets the requests and the calls of the last experiment. */
   clear(): void {
     this.calls = [];

@@ -182,6 +182,7 @@ export function evaluateInterruption(
         id: `half-done ${route}`,
         kind: 'half-done',
         harm,
+        ...(!isFailed && major.length > 0 && (isOnlyMail || isResent) && { isDoubtful: true }),
         ...middlewareAlias('half-done', reported, isMiddleware),
       },
       [...described.values()],
@@ -233,6 +234,7 @@ export function evaluateRepetition(
     ),
     title: route,
     harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),
+    ...(isMinor && major.some(({ data }) => data === 'mail') && { isDoubtful: true }),
     expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],
     seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
     calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0, {

@@ -111,15 +111,17 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
     : refused.length > 0
       ? HARM.leftover
       : HARM.duplicate;
-  return raceFinding(evidence, race, {
+  const isToggledOnce = isDoubleToggle(evidence, race);
+  const finding = raceFinding(evidence, race, {
     id: `race ${route} (${differences[0]?.table})`,
     ...middlewareAlias('race', differences, roles.isMiddleware),
     kind: 'race',
-    harm: isHarmless || isDoubleToggle(evidence, race) ? HARM.minor : harmOf(major, defaultHarm),
+    harm: isHarmless || isToggledOnce ? HARM.minor : harmOf(major, defaultHarm),
     describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),
     differences,
     ...(alone !== undefined && { alone }),
   });
+  return isToggledOnce && major.length > 0 ? doubtful(finding) : finding;
 }
 
 /** Evaluates an interleaving whose data are right. */
@@ -134,7 +136,9 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
   if (failed !== undefined) {
     const isDeadlock = calls.some(({ isError, result }) => isError && /deadlock/i.test(result ?? ''));
     const harm = isDeadlock ? HARM.deadlock : HARM.minor;
-    return raceFinding(evidence, race, { id: `race ${subjects[failed].route} (500)`, kind: 'race', harm });
+    return doubtful(
+      raceFinding(evidence, race, { id: `race ${subjects[failed].route} (500)`, kind: 'race', harm }),
+    );
   }
   const areServed = [outcome, ...orders].every((each) =>
     BOTH.every((name) => isSuccess(each.statuses[name])),
@@ -142,16 +146,22 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
   const field =
     areServed && subjects.A.route === subjects.B.route ? findSharedField(outcome, orders) : undefined;
   if (field === undefined) return null;
-  return raceFinding(evidence, race, {
-    id: `race ${subjects[schedule.first].route} (response)`,
-    kind: 'race',
-    // Any other response may just report a shared state, such as the number of likes after both requests.
-    harm: BOTH.every((name) => statuses[name] === CREATED) ? HARM.bothSucceed : HARM.minor,
-    describe: (of) =>
-      `the responses have ${field} ${fieldOf(of, field)
-        .map((value) => formatValue(value ?? 'null'))
-        .join(' and ')}`,
-  });
+  return doubtful(
+    raceFinding(evidence, race, {
+      id: `race ${subjects[schedule.first].route} (response)`,
+      kind: 'race',
+      // Any other response may just report a shared state, such as the number of likes after both requests.
+      harm: BOTH.every((name) => statuses[name] === CREATED) ? HARM.bothSucceed : HARM.minor,
+      describe: (of) =>
+        `the responses have ${field} ${fieldOf(of, field)
+          .map((value) => formatValue(value ?? 'null'))
+          .join(' and ')}`,
+    }),
+  );
+}
+
+function doubtful(finding: CheckFinding): CheckFinding {
+  return finding.harm === HARM.minor ? { ...finding, isDoubtful: true } : finding;
 }
 
 /**

@@ -92,6 +92,8 @@ export interface CheckFinding {
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
   /** The finding is minor if one of these tables is a mere log, which other probes may show. */
   readonly minorIfLog?: readonly string[];
+  /** Set for a minor finding that a client would notice, such as a lost mail or a 500. Only the user knows if that matters. */
+  readonly isDoubtful?: true;
   /** In place: whether it has appeared in a second run, which has recorded its source lines. */
   readonly isConfirmed?: boolean;
 }
@@ -107,7 +109,7 @@ export function majorFormOf(finding: CheckFinding): CheckFinding | undefined {
  */
 export function signatureOf(finding: CheckFinding): string {
   const major = majorFormOf(finding);
-  if (major === undefined) return `minor ${shownId(finding)}`;
+  if (major === undefined) return `${finding.isDoubtful === true ? 'doubtful' : 'minor'} ${shownId(finding)}`;
   if (!DATA_KINDS.includes(major.kind)) return shownId(major);
   const { mechanism, tables, calls, inLockHolder } = major.defect;
   const shapes = [...calls, ...(inLockHolder?.calls ?? [])].map(({ shape }) => shape);

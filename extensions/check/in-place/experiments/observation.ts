@@ -9,7 +9,7 @@ export interface Observation extends Step {
   readonly declaredRoute: string | undefined;
   /** The shapes of the calls before its response that write. */
   readonly writeShapes: readonly string[];
-  /** Set later, if a request that seemed to change nothing writes after it was last watched. */
+  /** Set later, if the request writes after it was last watched. */
   readonly lateWrite: { isSeen: boolean };
   /** Whether the request has run in a transaction of the tests. */
   readonly sharesTransaction: boolean;

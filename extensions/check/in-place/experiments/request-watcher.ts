@@ -121,9 +121,8 @@ export class RequestWatcher implements RequestHandler {
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
       const observation = await this.observe(turn, exchange);
-      const { lateWrite, status, writeShapes, changed } = observation;
-      if (isSuccess(status) && writeShapes.length + changed.length === 0)
-        workspace.onLateWrite.set(id, () => void (lateWrite.isSeen = true));
+      const { lateWrite, status } = observation;
+      if (isSuccess(status)) workspace.onLateWrite.set(id, () => void (lateWrite.isSeen = true));
       const files = turn.findsFiles
         ? await workspace.hideTime(() => turn.service.call('takeRunFiles'))
         : undefined;

@@ -44,7 +44,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
    * background work.
    */
   readonly actors = new Map<number, Actor>();
-  /** By request id: what to do if a request that seemed to change nothing writes after all. */
+  /** By request id: what to do if a request writes after it was last watched. */
   readonly onLateWrite = new Map<number, () => void>();
   /** The number of open connections to each copy that has been used. */
   readonly copies = new Map<DatabaseCopy, number>();

@@ -1,6 +1,6 @@
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { EmptyTables } from '../shared/empty-tables.ts';
-import { tablesNeededBy } from '../shared/invariant-queries.ts';
+import { tablesOf } from '../shared/invariant-queries.ts';
 import { MARIADB } from '../shared/sql-tokens.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { InvariantNote, Row, UnavailableResult, WatchedQueries } from '../shared/invariants.ts';
@@ -22,7 +22,7 @@ export class WatchedRows {
 
   constructor(watched: WatchedQueries) {
     this.watched = watched;
-    this.emptyTables = new EmptyTables(watched.invariants, (query) => tablesNeededBy(query, MARIADB));
+    this.emptyTables = new EmptyTables(watched.invariants, (query) => tablesOf(query, MARIADB));
   }
 
   /**
@@ -42,10 +42,19 @@ export class WatchedRows {
         ...this.results.update(description, 'cause' in result ? result : result.slice(0, MAX_SHOWN_ROWS)),
       );
     }
-    await this.emptyTables.update(async (table) => {
-      await session.send(`select 1 from ${table} limit 1`);
+    const firstRowOf = async (query: string): Promise<Row | undefined> => {
+      await session.send(query);
       const response = session.takeResponse();
-      return response?.kind === 'rows' && rowsOf(response).length > 0;
+      return response?.kind === 'rows' ? rowsOf(response)[0] : undefined;
+    };
+    await this.emptyTables.update({
+      hasRows: async (table) => (await firstRowOf(`select 1 from ${table} limit 1`)) !== undefined,
+      async definitionOf(table) {
+        const row = await firstRowOf(`show create table ${table}`);
+        if (row === undefined) return null;
+        const view = row['Create View'];
+        return typeof view === 'string' ? tablesOf(view.replace(/^.*? VIEW .*? AS /s, ''), MARIADB) : 'table';
+      },
     });
     return notes;
   }

@@ -1,6 +1,7 @@
 import { ConfigurationError } from '../../../../platform/programs/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { EmptyTables } from '../shared/empty-tables.ts';
+import type { QueriedTables } from '../shared/empty-tables.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, UnavailableResult } from '../shared/invariants.ts';
 import { recordQuery } from '../shared/query-outcomes.ts';
@@ -114,10 +115,13 @@ export class MongoMemberProtocol implements ServerProtocol {
         this.program.kernel.note(note);
     }
     this.emptyTables ??= new EmptyTables(invariants, collectionsNeededBy);
-    await this.emptyTables.update(async (collection) => {
-      if (!this.collections.has(collection) || this.isStale) return false;
-      const found = await this.select({ collection }, 1);
-      return Array.isArray(found) && found.length > 0;
+    await this.emptyTables.update({
+      hasRows: async (collection) => {
+        if (!this.collections.has(collection) || this.isStale) return false;
+        const found = await this.select({ collection }, 1);
+        return Array.isArray(found) && found.length > 0;
+      },
+      definitionOf: () => Promise.resolve('table'),
     });
     this.emptyTables.record(this.program);
   }
@@ -177,6 +181,6 @@ export class MongoMemberProtocol implements ServerProtocol {
 }
 
 /** A query without conditions says that its collection must stay empty. Any other needs documents. */
-function collectionsNeededBy({ collection, filter = {}, pipeline = [] }: MongodbQuery): readonly string[] {
-  return Object.keys(filter).length + pipeline.length === 0 ? [] : [collection];
+function collectionsNeededBy({ collection, filter = {}, pipeline = [] }: MongodbQuery): QueriedTables {
+  return { needed: Object.keys(filter).length + pipeline.length === 0 ? [] : [collection], whole: [] };
 }

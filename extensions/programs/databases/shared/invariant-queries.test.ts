@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkInvariantQueries, tablesNeededBy } from './invariant-queries.ts';
+import { checkInvariantQueries, tablesOf } from './invariant-queries.ts';
 import { MARIADB, POSTGRES } from './sql-tokens.ts';
 
 it.each([
@@ -16,7 +16,7 @@ it.each([
   ['select * from pg_catalog.pg_locks where not granted', []],
   ['select * from broken_rules()', []],
 ])('%s needs rows in %j', (query, tables) => {
-  expect(tablesNeededBy(query, POSTGRES)).toEqual(tables);
+  expect(tablesOf(query, POSTGRES).needed).toEqual(tables);
 });
 
 it.each([

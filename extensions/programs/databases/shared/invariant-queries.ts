@@ -1,3 +1,4 @@
+import type { QueriedTables } from './empty-tables.ts';
 import { statementsOf } from './sql-statement.ts';
 import type { Statement } from './sql-statement.ts';
 import { commonTableNames, isCatalog, tableReferences } from './sql-tables.ts';
@@ -25,18 +26,21 @@ function comparesWithNull(statement: Statement): boolean {
   return statement.positions((at) => statement.is('null', at) && (follows(at) || precedes(at))).length > 0;
 }
 
-/**
- * Returns the tables that must have had rows before a query can count as a check, as the query spells them. A table of which
- * it selects every row is not among them, because that is meant to stay empty.
- */
-export function tablesNeededBy(query: string, syntax: Syntax): readonly string[] {
-  const names = statementsOf(query, syntax).flatMap((statement) => {
+/** Returns the tables and views that a query reads. */
+export function tablesOf(query: string, syntax: Syntax): QueriedTables {
+  const tables = statementsOf(query, syntax).flatMap((statement) => {
     const common = commonTableNames(statement);
     return tableReferences(statement)
-      .filter((table) => !isCatalog(table) && !common.includes(table.name) && !isWhole(statement, table.at))
-      .map(({ at }) => query.slice(statement.token(at).start, statement.token(statement.lastPart(at)).end));
+      .filter((table) => !isCatalog(table) && !common.includes(table.name))
+      .map(({ at }) => ({
+        name: query.slice(statement.token(at).start, statement.token(statement.lastPart(at)).end),
+        role: isWhole(statement, at) ? 'whole' : 'needed',
+      }));
   });
-  return [...new Set(names)];
+  const namesOf = (wanted: string): string[] => [
+    ...new Set(tables.flatMap(({ name, role }) => (role === wanted ? name : []))),
+  ];
+  return { needed: namesOf('needed'), whole: namesOf('whole') };
 }
 
 /** Whether the table at a position is the only source of the outermost query, or of a part of its union, and has no filter. */

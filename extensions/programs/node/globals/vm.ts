@@ -3,7 +3,7 @@ import type { Context, RunningCodeOptions } from 'node:vm';
 import { program } from '../../runtime/current.ts';
 import { runTimedScript } from '../../runtime/script-timeouts.ts';
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
-import { SimulatedFunction, simulatedEval } from './generated-code.ts';
+import { SimulatedFunction, runScript } from './generated-code.ts';
 
 /** ECMAScript globals that access or depend on the real machine: contexts get the program's versions. */
 const PROGRAM_GLOBALS = [
@@ -104,8 +104,8 @@ class Script {
   runInThisContext(options?: unknown): unknown {
     if (options !== undefined) EMPTY_SCRIPT.runInThisContext(options as RunningCodeOptions);
     const { timeout } = Object(options) as TimeoutOptions;
-    if (timeout === undefined) return simulatedEval(this.#code);
-    const scope = { run: () => simulatedEval(this.#code) };
+    if (timeout === undefined) return runScript(this.#code);
+    const scope = { run: () => runScript(this.#code) };
     return runWithTimeout({ timeout }, (given) =>
       real.runInNewContext('run()', scope, given as RunningCodeOptions),
     );

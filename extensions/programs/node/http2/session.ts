@@ -27,6 +27,8 @@ import {
   expectNumber,
   expectObjectIfGiven,
 } from '../internal/argument-errors.ts';
+import { SessionLimits } from './session-limits.ts';
+import type { LimitOptions } from './session-limits.ts';
 import type { Http2Stream } from './stream.ts';
 import { createSessionSocketProxy } from './socket.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
@@ -47,7 +49,7 @@ export interface SessionSocket extends Duplex {
 }
 
 /** The options that client and server sessions have in common. */
-export interface SessionOptions {
+export interface SessionOptions extends LimitOptions {
   readonly settings?: Partial<Settings>;
   /** Max concurrent streams until the server's SETTINGS arrive. */
   readonly peerMaxConcurrentStreams?: number;
@@ -89,6 +91,7 @@ export abstract class Http2Session extends EventEmitter {
   readonly transport: SessionSocket;
   /** The id of the last stream that the peer opened. */
   protected lastStream = 0;
+  private readonly limits: SessionLimits;
   private readonly options: SessionOptions;
   private readonly guardedSocket: object;
   private readonly reader = new FrameReader();
@@ -112,6 +115,7 @@ export abstract class Http2Session extends EventEmitter {
     packSettings({ ...options.settings });
     this.transport = transport;
     this.options = options;
+    this.limits = new SessionLimits(options);
     this.guardedSocket = createSessionSocketProxy(transport, this);
     transport.on('error', (error: NodeJS.ErrnoException) => {
       // A reset is expected after the peer's GOAWAY.
@@ -268,6 +272,7 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   sendHeaders(id: number, fields: readonly Field[], isLast: boolean): void {
+    this.limits.sent(fields);
     const flags = isLast ? END_STREAM : 0;
     for (const frame of headerFrames(id, flags, encodeFields(fields), this.remoteSettings.maxFrameSize))
       this.send(frame.type, frame.flags, id, frame.payload);
@@ -348,12 +353,15 @@ export abstract class Http2Session extends EventEmitter {
       }
       case FRAME.headers: {
         const fields = this.headerDecoder.decode(payload);
+        const unsent = [...this.streams.values()].reduce((sum, each) => sum + each.unsentBytes, 0);
+        this.limits.received(fields ?? [], unsent);
         if (fields === null) this.destroy(protocolError(), CODE.compression);
         else if (stream === undefined) this.handleNewStream(id, fields, flags);
         else stream.runInContext(() => stream.handleHeaders(fields, flags));
         break;
       }
       case FRAME.reset:
+        if (this.type === 0) this.limits.reset();
         stream?.runInContext(() => stream.handlePeerReset(payload.readUInt32BE()));
         break;
       case FRAME.settings:

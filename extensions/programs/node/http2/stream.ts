@@ -151,6 +151,11 @@ export abstract class Http2Stream extends Duplex {
     this.finishClosing(code, true);
   }
 
+  /** The size of the rest of the current write. Node counts it as memory of the session, unlike later writes. */
+  get unsentBytes(): number {
+    return this.unsent?.data.length ?? 0;
+  }
+
   /** Sends one frame of queued data. Returns whether there was data and window for it. */
   sendNext(): boolean {
     const { unsent, session, id } = this;

@@ -11,8 +11,8 @@ it('listens only on the addresses of its own machine', () =>
       inlineProgram(() => ({})),
     );
     for (const [given, expected] of [
-      [[65_535, ''], { address: '0.0.0.0', port: 65_535 }],
-      [[() => {}], { address: '0.0.0.0' }],
+      [[65_535, ''], { address: '::', port: 65_535 }],
+      [[() => {}], { address: '::' }],
       [[80, 'localhost'], { address: '127.0.0.1' }],
       [[80, 'test'], { address: '10.0.0.1' }],
       [[80, '10.0.0.1'], { address: '10.0.0.1' }],

@@ -211,8 +211,7 @@ export class Listener {
     } else if (path !== null)
       this.begin(portAt(path), path, { ...flags, ...EVERYWHERE }, createSocketFile(path, options));
     else if (options.fd !== undefined) this.begin(0, '', EVERYWHERE, notASocketError());
-    else if (host === undefined || host === '')
-      this.begin(portOf(given), '0.0.0.0', { ...flags, ...EVERYWHERE });
+    else if (host === undefined || host === '') this.begin(portOf(given), '::', { ...flags, ...EVERYWHERE });
     // Node resolves the host first.
     else
       process.nextTick(() => {

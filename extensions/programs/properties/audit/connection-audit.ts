@@ -1,10 +1,10 @@
 import type { NodeIndex, ObligationResult } from '../../../../sim/index.ts';
-import { doubt, warning } from '../../../../sim/checks/property/obligations.ts';
+import { doubt } from '../../../../sim/checks/property/obligations.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { forwardedFrom } from '../../os/tcp/local-ports.ts';
-import { missingHostHint, missingServerHint } from '../../os/tcp/missing-server.ts';
+import { missingServerHint } from '../../os/tcp/missing-server.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import { programOf } from '../../runtime/program-states.ts';
 
@@ -17,7 +17,7 @@ interface Target {
   isRefused: boolean;
 }
 
-const UNKNOWN_HOST = /^getaddrinfo ENOTFOUND ([^\s:]+): (.*)/s;
+const UNKNOWN_HOST = /^getaddrinfo ENOTFOUND ([^\s:]+): /;
 const LOCAL_REFUSAL = /^connect ECONNREFUSED (?:127\.0\.0\.1|::1):(\d+)/;
 
 /** Each node that refuses a server without any fault must accept it in some run. The code that needs it is untested otherwise. */
@@ -51,9 +51,9 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
         onNote(node, observed) {
           const note = observed as UnreachedNote | null;
           if (note?.kind !== 'unreached') return;
-          const [, host, hint = ''] = UNKNOWN_HOST.exec(note.message) ?? [];
+          const [, host] = UNKNOWN_HOST.exec(note.message) ?? [];
           if (host !== undefined && servers.includes(view.name(node)))
-            unknownHosts.set(`${node} ${host}`, unknownHost(view.name(node), host, hint));
+            unknownHosts.set(`${node} ${host}`, unknownHost(view.name(node), host));
           const [, port] = (!hasFault && LOCAL_REFUSAL.exec(note.message)) || [];
           // A program may probe other ports of its machine than those of well-known servers.
           if (port !== undefined && missingServerHint(Number(port)) !== '')
@@ -88,12 +88,8 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
   };
 }
 
-/** A service must work without a public one, such as its telemetry, but hardly without a server of its own deployment. */
-function unknownHost(node: string, host: string, hint: string): ObligationResult {
-  const [reason, remedy] = ['because no node has that name', 'Correct the name, or add a node that has it.'];
-  // Only the hint shows the port, and Go looks a name up without one.
-  const isPublic = host.includes('.') && [443, 0].some((port) => hint === missingHostHint(host, port));
-  return isPublic
-    ? warning(`${node} never reached ${host},`, reason, remedy)
-    : doubt(`the connection from ${node} to ${host}`, reason, remedy);
+/** The code that follows a response of that host is untested. */
+function unknownHost(node: string, host: string): ObligationResult {
+  const remedy = `Correct the name, or add a node that has it, such as httpService({ host: '${host}', … }).`;
+  return doubt(`the connection from ${node} to ${host}`, 'because no node has that name', remedy);
 }

@@ -1,15 +1,17 @@
 import { faultKey } from '../../../../sim/index.ts';
-import type { Fault, ObligationResult } from '../../../../sim/index.ts';
-import { namesFault } from '../../../../sim/runs/input/drawn-faults.ts';
+import type { Fault, ProcessTypes, WorldView } from '../../../../sim/index.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import { LINK_FAULTS, effectOf, needsEffect } from '../../../../sim/system/audit/effect-audit.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
+import { NetworkDisk } from '../../os/machines/network-disk.ts';
 import { isBlackholeNote } from '../../os/tcp/blackhole.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import { openRequests } from '../../runtime/requests/abandon.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { runningPrograms } from '../running-nodes.ts';
 
 /** What a kind of fault needs in order to have an effect, and what shows one. */
 interface Effect {
@@ -17,6 +19,8 @@ interface Effect {
   /** Whether the program has something to hit at the moment of the fault. */
   readonly hits?: (program: RunningProgram) => boolean;
   readonly showsIn?: (note: unknown) => boolean;
+  /** Whether a program uses a disk in this way. That may be another node's, so any program counts. */
+  readonly usesDisk?: (program: RunningProgram) => boolean;
 }
 
 /** The kinds of fault that do nothing to a program that lacks something. */
@@ -36,31 +40,46 @@ const EFFECTS = {
     needs: 'a sync of a file',
     showsIn: (note) => (note as SyncNote | null)?.kind === 'fsync-failed',
   },
+  diskFull: { needs: 'a program that writes files', usesDisk: ({ kernel }) => kernel.hasChanged },
+  diskSlow: { needs: 'a program that syncs files', usesDisk: ({ kernel }) => kernel.hasSynced },
 } satisfies Readonly<Record<string, Effect>>;
 
 type Kind = keyof typeof EFFECTS;
 
 /** Each of these kinds of fault that the system or its scenario names must have an effect in some run. */
-export function effectAudit({ definition, scope }: AuditedRun): Audit {
+export function effectAudit(run: AuditedRun): Audit {
   const injected = new Map<Kind, boolean>();
+  const usedDisks = new Set<string>();
+  let hasNetworkDisk = false;
   const kindOf = (fault: Fault): Kind | undefined =>
     (Object.keys(EFFECTS) as Kind[]).find((each) => each === faultKey(fault));
+  /** These uses show in no event. A process that has ended takes its record with it, so each fault is a time to look. */
+  const inspectDisks = (view: WorldView<ProcessTypes>): void => {
+    for (const program of runningPrograms(view)) {
+      hasNetworkDisk ||= [...program.files.mounts.values()].some((store) => store instanceof NetworkDisk);
+      for (const [kind, { usesDisk }] of Object.entries<Effect>(EFFECTS))
+        if (usesDisk?.(program) === true) usedDisks.add(kind);
+    }
+  };
   return {
     watches: [
       (view) => ({
         onFault(fault, ended) {
           const kind = kindOf(fault);
-          if (ended || kind === undefined || !('node' in fault)) return;
-          if (scope.generatesFaults && !namesFault(definition.faults, kind)) return;
+          inspectDisks(view);
+          if (ended || kind === undefined || !('node' in fault) || !needsEffect(run, kind)) return;
           const node = Array.from({ length: view.nodeCount }, (_, each) => view.name(each)).indexOf(
             fault.node,
           );
           const program = programOf(view.state(node));
-          const { hits }: Effect = EFFECTS[kind];
+          const { hits, usesDisk }: Effect = EFFECTS[kind];
+          // A database writes in its own process.
+          const mayUseDisk = usesDisk !== undefined && run.system.databases.includes(fault.node);
           // A fault that has waited for a phase of a session has found one.
           const isHit = hits !== undefined && ('when' in fault || (program !== undefined && hits(program)));
-          injected.set(kind, injected.get(kind) === true || isHit);
+          injected.set(kind, injected.get(kind) === true || isHit || mayUseDisk);
         },
+        onEnd: () => inspectDisks(view),
         onNote(_node, note) {
           for (const [kind, isMet] of injected) {
             const { showsIn }: Effect = EFFECTS[kind];
@@ -69,12 +88,12 @@ export function effectAudit({ definition, scope }: AuditedRun): Audit {
         },
       }),
     ],
-    results: () =>
-      [...injected].map(([kind, isMet]): ObligationResult => ({
-        id: `the effect of the fault '${kind}'`,
-        isMet,
-        reason: `because it never met ${EFFECTS[kind].needs}`,
-        ...(scope.generatesFaults && { needsCampaign: true }),
-      })),
+    results: () => [
+      ...[...injected].map(([kind, isMet]) =>
+        effectOf(run, kind, EFFECTS[kind].needs, isMet || usedDisks.has(kind)),
+      ),
+      // The traffic of a network disk depends on the links, but has no messages.
+      ...(hasNetworkDisk ? LINK_FAULTS.map((kind) => effectOf(run, kind, 'a message', true)) : []),
+    ],
   };
 }

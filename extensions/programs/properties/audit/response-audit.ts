@@ -6,26 +6,12 @@ import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
+import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
-
-/** The statuses with which a server denies access, and those that may also mean that it has lost its data. */
-const DENIALS = [401, 403];
-const NOT_FOUND = 404;
-const REJECTIONS = [...DENIALS, NOT_FOUND];
-
-/** A limiter throttles only some of the requests that expect it. */
-const TOO_MANY_REQUESTS = 429;
-
-/** The number of equal outcomes at the end of a run that make a change lasting. */
-const MIN_LASTING = 3;
-
-/** A response, and whether it came before the run's first fault. */
-interface Completed extends Operation {
-  readonly status: number | undefined;
-  readonly precedesFaults: boolean;
-}
+import { DENIALS, MIN_LASTING, TOO_MANY_REQUESTS, lastingRefusals } from './lasting-refusals.ts';
+import type { Completed } from './lasting-refusals.ts';
 
 /** Compares the responses of a run with what the definition says about them: expected statuses, `isServed` and timeouts. */
 export function responseAudit(run: AuditedRun): Audit {
@@ -33,14 +19,20 @@ export function responseAudit(run: AuditedRun): Audit {
   let precedesFaults = true;
   return {
     watches: [
-      (view) => ({
-        ...trackOperations(view, (operation) => () => {
+      (view) => {
+        const periods = new ProgramFaultPeriods(view);
+        const responses = trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
-          if (isServed(operation.response) !== null) completed.push({ ...operation, status, precedesFaults });
-        }),
-        onFault: () => void (precedesFaults = false),
-        onNote: (_node, note) => void (precedesFaults &&= !isServiceFault(note)),
-      }),
+          if (isServed(operation.response) === null) return;
+          const faultsEndAt = periods.endOfFaultsBefore(view.now);
+          completed.push({ ...operation, status, precedesFaults, faultsEndAt });
+        });
+        return {
+          parts: [periods, responses],
+          onFault: () => void (precedesFaults = false),
+          onNote: (_node, note) => void (precedesFaults &&= !isServiceFault(note)),
+        };
+      },
     ],
     results({ properties }) {
       const awaitsRecovery = properties.some(({ id }) => id === ANSWERS_IN_THE_END);
@@ -68,10 +60,6 @@ function byKind(completed: readonly Completed[]): readonly (readonly Completed[]
 
 function expectedStatusOf({ request }: Operation): number | undefined {
   return isFetch(request) ? request.expectedStatus : undefined;
-}
-
-function urlOf({ request }: Operation): string | undefined {
-  return isFetch(request) ? request.url : undefined;
 }
 
 /** A request that is meant to be rejected has succeeded. That is a doubt if it is meant to be denied. */
@@ -103,31 +91,16 @@ function lastingChanges(
   );
   const final = plain.slice(-MIN_LASTING);
   const last = final.at(-1);
-  if (last === undefined || final.length < MIN_LASTING) return [];
+  if (last === undefined) return [];
   const kind = kindOf(last.request);
   const { isServed: isServedAsStated } = definition;
   const isUnserved = ({ response }: Completed): boolean => isServedAsStated?.(response) === false;
-  if (final.every(isUnserved) && !plain.every(isUnserved)) {
+  if (final.length === MIN_LASTING && final.every(isUnserved) && !plain.every(isUnserved)) {
     const reason = `because its last responses with seed ${input.seed} are not served according to isServed: ${formatOperation(last)}`;
     return [{ id: kind, isMet: false, reason, property: ANSWERS_IN_THE_END }];
   }
-  return REJECTIONS.flatMap((status): ObligationResult[] => {
-    const id = `the status ${status} of ${kind}`;
-    // A workload that gets the status without any fault, in any run, causes it by itself.
-    if (plain.some((each) => each.precedesFaults && each.status === status))
-      return [{ id, isMet: true, reason: '' }];
-    // Requests of one kind can ask for different resources, of which some have never existed.
-    const before =
-      status === NOT_FOUND ? plain.filter((each) => final.map(urlOf).includes(urlOf(each))) : plain;
-    if (!final.every((each) => each.status === status) || before.every((each) => (each.status ?? 0) >= 400))
-      return [];
-    // The option `isServed` has declared that this status is a success.
-    if (isServedAsStated !== undefined) return [];
-    const reason = `because ${id} first came after a fault, and lasted to the end of the run with seed ${input.seed}`;
-    const remedy =
-      'A fault may have destroyed a key, a session or data. If the status is meant, say so with the option isServed.';
-    return [{ id, isMet: false, reason, remedy, property: ANSWERS_IN_THE_END }];
-  });
+  // The option `isServed` has declared which statuses are successes.
+  return isServedAsStated === undefined ? lastingRefusals(plain, input.seed) : [];
 }
 
 /** The messages with which V8 reports faulty code. The response to a call lacks the error's name. */

@@ -22,6 +22,8 @@ export interface ModuleContext extends Partial<Linkage> {
   readonly eval: (code: unknown) => unknown;
   /** Rewrites the code that is passed to a direct `eval`. */
   readonly evalCode: (code: unknown) => unknown;
+  /** Returns such a function for a place that sees these imported names, each with its expression. */
+  readonly evalCodeWith: (imported: readonly [string, string][]) => (code: unknown) => unknown;
   /** Announces that a property of a built-in global is about to be written, and returns that global. */
   readonly written: (value: unknown) => unknown;
   readonly nameDefault: (declared: object) => void;
@@ -32,6 +34,9 @@ export interface ModuleContext extends Partial<Linkage> {
 const self = (value: unknown): unknown => (value === globalThis ? program().global : value);
 
 const evalCode = (code: unknown): unknown => (typeof code === 'string' ? rewriteGeneratedCode(code) : code);
+
+const evalCodeWith: ModuleContext['evalCodeWith'] = (imported) => (code) =>
+  typeof code === 'string' ? rewriteGeneratedCode(code, new Map(imported)) : code;
 
 function written(value: unknown): unknown {
   expectBuiltinChanges();
@@ -46,5 +51,5 @@ function nameDefault(declared: object): void {
 export function moduleContext(
   own: Pick<ModuleContext, 'import' | 'meta' | 'require' | 'hit' | keyof Linkage>,
 ): ModuleContext {
-  return { self, eval: simulatedEval, evalCode, written, nameDefault, ...own };
+  return { self, eval: simulatedEval, evalCode, evalCodeWith, written, nameDefault, ...own };
 }

@@ -53,7 +53,10 @@ export class ModuleFinder {
 
   /** Whether Node's own rules alone apply to what a module imports and requires. */
   isStrict(importer: string): boolean {
-    return !this.hasLoader && (this.project.compiledAt(importer)?.isStrict ?? false);
+    // A file that the program has written is not among the project's.
+    const isPlain = (): boolean =>
+      this.project.mode.isStrict && /\.[cm]?js$/.test(importer) && this.disk.text(importer) !== null;
+    return !this.hasLoader && (this.project.compiledAt(importer)?.isStrict ?? isPlain());
   }
 
   /** Returns the chain of importers through which a module was first reached, nearest first. */

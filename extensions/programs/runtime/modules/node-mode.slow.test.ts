@@ -80,6 +80,29 @@ it.each(REFUSED)('the command node refuses, as Node does: %s', async (code) => {
   expect(await logsOf('node app.js', { cwd })).toEqual(real);
 });
 
+it.each(['nodemon app.js', 'nodemon -q', 'serve --port 80', 'npx serve'])(
+  '%s loads modules as Node does',
+  async (command) => {
+    const cwd = temporaryProject({
+      ...FILES,
+      'package.json': { type: 'module', main: 'app.js', dependencies: { serve: '1' } },
+      'node_modules/serve/package.json': { name: 'serve', bin: 'cli.js' },
+      'node_modules/serve/cli.js': "import('../../app.js');",
+      'tried.js': "import './greeting';",
+      'tried-whole.js': "import './greeting.js';",
+      'app.js': `await ${IMPORTER('tried.js')} ${IMPORTER('tried-whole.js')}`,
+    });
+    expect(await logsOf(command, { cwd })).toEqual(realLines(cwd, 'app.js'));
+  },
+);
+
+it('loads a file that the program has written as Node does', async () => {
+  const cwd = projectWith(
+    `(await import('node:fs')).writeFileSync('written.js', "import './greeting';"); await import('./written.js');`,
+  );
+  expect(await logsOf('node app.js', { cwd })).toEqual(['ERR_MODULE_NOT_FOUND']);
+});
+
 it.each(ACCEPTED)('the command node loads, as Node does: %s', async (code) => {
   const cwd = projectWith(code);
   expect(realLines(cwd, 'app.js')).toEqual(['loaded']);

@@ -12,5 +12,5 @@ export interface NodeMode {
   readonly rejections?: string;
 }
 
-/** The mode of a program that is started by its file name, or by another command than `node`. */
+/** The mode of a program that is started by its file name, or by a command with a loader of its own. */
 export const LENIENT: NodeMode = { isStrict: false, stripsTypes: false };

@@ -7,7 +7,8 @@ const MAX_GENERATED = 5000;
 const generated = new Map<string, string>();
 
 /** Rewrites the code passed to `eval` or `new Function` in the same way as a module, with caching. */
-export function rewriteGeneratedCode(code: string): string {
+export function rewriteGeneratedCode(code: string, imported?: ReadonlyMap<string, string>): string {
+  if (imported !== undefined) return outsideProgram(() => transformGenerated(code, imported));
   let rewritten = generated.get(code);
   if (rewritten === undefined) {
     if (generated.size >= MAX_GENERATED) generated.clear();

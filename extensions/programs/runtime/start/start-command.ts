@@ -13,7 +13,7 @@ export interface ResolvedCommand extends NodeArguments {
   /** The absolute path of the entry file. */
   readonly file: string;
   readonly cwd: string;
-  /** Absent unless the command is `node` itself. */
+  /** Absent if the command has a loader of its own, or is a file of the project. */
   readonly mode?: NodeMode;
   /** The commands before `&&` and the `pre` scripts, which are not run. Absent if there are none. */
   readonly skipped?: readonly string[];
@@ -118,7 +118,12 @@ function resolveCommand(argv: readonly string[], outer: CommandContext): Resolve
     case 'nest':
       return resolveNest(args, context);
     default:
-      return resolveNode([executableOf(name, context), ...args], context);
+      // Node runs the command of a package. A file of the project may need the compiler that it is deployed with.
+      return resolveNode(
+        [executableOf(name, context), ...args],
+        context,
+        name.includes('/') ? 'other' : 'node',
+      );
   }
 }
 
@@ -206,9 +211,10 @@ function resolveNodemon(argv: readonly string[], context: CommandContext): Resol
   );
   const exec = valueOf('-x', '--exec') ?? config.exec;
   const args = [...forNode.flatMap(({ name, value }) => [name, value]), ...rest];
-  return exec === undefined
-    ? resolveNode(rest.length === 0 ? [...args, '.'] : args, context)
-    : resolveLine(exec, args, context);
+  if (exec !== undefined) return resolveLine(exec, args, context);
+  // nodemon starts ts-node for TypeScript.
+  const runner = /\.[cm]?tsx?$/.test(rest[0] ?? manifestIn(context.cwd).main ?? '') ? 'other' : 'node';
+  return resolveNode(rest.length === 0 ? [...args, '.'] : args, context, runner);
 }
 
 interface NestProject {

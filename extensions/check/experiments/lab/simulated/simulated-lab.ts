@@ -145,6 +145,7 @@ export class SimulatedLab implements Lab {
   ): () => void {
     const { scheduler, tap } = this;
     const endpoint = this.services.endpoint(scheduler, request.host, instance);
+    tap.lateWrites.sent(actor, request);
     tap.causes.current = { actor, sender: null, stack: [] };
     const close = sendRequest(
       scheduler.program.kernel,

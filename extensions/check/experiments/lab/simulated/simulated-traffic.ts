@@ -17,6 +17,7 @@ import { SQLITE } from '../../../../programs/databases/shared/sql-tokens.ts';
 import { Gate } from '../gate.ts';
 import type { Traffic } from '../traffic.ts';
 import { Causes } from './causes.ts';
+import { LateWrites } from './late-writes.ts';
 import type { Cause } from './causes.ts';
 import { inStepOf } from './scheduler.ts';
 
@@ -37,6 +38,7 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
   readonly causes = new Causes();
   /** The hosts that requests have failed to find, by name and port. */
   readonly missingHosts = new Map<string, MissingHost>();
+  readonly lateWrites = new LateWrites();
   readonly sqliteOpened: (connection: SqliteConnection, path: string) => void;
   private readonly traffic: Traffic;
 
@@ -74,6 +76,10 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
       causes: this.causes,
       canBreak: true,
       onServer: (action) => inStepOf(server, action),
+      unattributed: (cause, operation) => {
+        // The workers of a job queue in Redis keep the cause of their last job.
+        if (kind !== 'redis') this.lateWrites.record(cause?.actor, operation, this.traffic.now);
+      },
       replied({ sender }, call) {
         if (call.fault === 'kill-after' && sender !== null) inStepOf(sender, () => kill(sender));
       },
@@ -84,8 +90,10 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
   sqliteExecuted(connection: SqliteConnection, statement: string): void {
     this.causes.locate();
     const cause = this.causes.current;
-    const operation = cause === null || cause.actor.isOver ? null : sqlOperation(statement, SQLITE);
-    if (cause === null || operation === null) return;
+    const operation = sqlOperation(statement, SQLITE);
+    if (operation === null) return;
+    if (cause === null || cause.actor.isOver)
+      return this.lateWrites.record(cause?.actor, operation, this.traffic.now);
     const call = this.traffic.begin(cause, operation, 'sqlite', connection);
     call.result = '';
     call.isInTransaction = !connection.isAutocommit;

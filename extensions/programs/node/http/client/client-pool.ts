@@ -15,7 +15,7 @@ import { ProgramLocal } from '../../../runtime/program-local.ts';
  * timeout, that timeout minus the margin below applies instead.
  */
 const IDLE_TIMEOUT_SECONDS = 4;
-const KEEP_ALIVE_MARGIN_SECONDS = 1;
+const KEEP_ALIVE_MARGIN_SECONDS = 2;
 
 /** undici's TCP keep-alive settings. */
 const FETCH_KEEP_ALIVE = nodeKeepAlive(60);

@@ -119,8 +119,10 @@ export class SyntaxRewriter {
     else if (name === 'Object.assign' || name === 'Reflect.set') this.visitWrite(first, scope, true);
     else if (name === 'eval' && isDirectEval(node, scope)) {
       this.hasDirectEval = true;
+      const imported = [...scope.bindings].filter(([each]) => each !== 'eval');
+      const rewrite = imported.length === 0 ? 'evalCode' : `evalCodeWith(${JSON.stringify(imported)})`;
       // Wrap the whole argument list, since the first argument may be in parentheses.
-      this.edits.insert(this.source.indexOf('(', callee.end) + 1, `${CONTEXT}.evalCode(`);
+      this.edits.insert(this.source.indexOf('(', callee.end) + 1, `${CONTEXT}.${rewrite}(`);
       this.edits.insert(node.end - 1, ')');
     }
   }

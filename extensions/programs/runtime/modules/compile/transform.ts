@@ -61,7 +61,8 @@ export function withoutHashbang(text: string): string {
 }
 
 /** Parses code, and returns null if it has a syntax error or syntax that the parser does not know. */
-function parse(code: string, options: Partial<Options>): Program | null {
+/** Parses code. Returns null if it has a syntax error. */
+export function parse(code: string, options: Partial<Options>): Program | null {
   try {
     return library('acorn').parse(code, { ecmaVersion: 'latest', ...options });
   } catch (error) {
@@ -148,16 +149,19 @@ function rewriteModule(
   };
 }
 
-/** Rewrites the code of `eval` or `new Function`. Code with a syntax error stays as it is, for V8 to reject. */
-export function transformGenerated(code: string): string {
+/**
+ * Rewrites the code of `eval` or `new Function`. `imported` has the expression for each imported name that it can see. Code
+ * with a syntax error stays as it is, for V8 to reject.
+ */
+export function transformGenerated(code: string, imported?: ReadonlyMap<string, string>): string {
   const options = {
     allowReturnOutsideFunction: true,
     allowSuperOutsideMethod: true,
     checkPrivateFields: false,
   };
-  const program = needsRewriting(code) ? parse(code, options) : null;
+  const program = imported !== undefined || needsRewriting(code) ? parse(code, options) : null;
   if (program === null) return code;
   const edits = new TextEdits(code);
-  new SyntaxRewriter(code, edits).rewrite(program);
+  new SyntaxRewriter(code, edits).rewrite(program, imported);
   return edits.apply().code;
 }

@@ -1,0 +1,105 @@
+import type { Micros, ObligationResult } from '../../../../sim/index.ts';
+import { isFetch } from '../../runtime/requests/requests.ts';
+import { kindOf } from '../ready-made/operations.ts';
+import type { Operation } from '../ready-made/operations.ts';
+import { ANSWERS_IN_THE_END } from '../responses.ts';
+
+/** A response, and its relation to the run's faults. */
+export interface Completed extends Operation {
+  readonly status: number | undefined;
+  readonly precedesFaults: boolean;
+  /** The time by which all faults that had begun before the response were over. */
+  readonly faultsEndAt: Micros;
+}
+
+/** The statuses with which a server denies access. */
+export const DENIALS = [401, 403];
+const NOT_FOUND = 404;
+
+/** A limiter throttles only some of the requests that expect it. */
+export const TOO_MANY_REQUESTS = 429;
+
+/** The number of equal outcomes at the end of a run that make a change lasting. */
+export const MIN_LASTING = 3;
+
+/**
+ * Returns the obligations for the statuses that have replaced the success of one kind of request for good. Each is met if
+ * the workload causes that status by itself in any run. `alike` has the responses to that kind, oldest first.
+ */
+export function lastingRefusals(alike: readonly Completed[], seed: unknown): readonly ObligationResult[] {
+  const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
+  statuses.delete(TOO_MANY_REQUESTS);
+  return [...statuses].flatMap((status): ObligationResult[] => {
+    const isLoss = [...DENIALS, NOT_FOUND].includes(status);
+    const cause = isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status);
+    if (cause === null) return [];
+    const id = `the status ${status} of ${kindOf(alike[0]?.request)}`;
+    if (cause === 'workload') return [{ id, isMet: true, reason: '' }];
+    const damage = isLoss ? 'destroyed a key, a session or data' : 'left a lock or half-written data behind';
+    return [
+      {
+        id,
+        isMet: false,
+        reason: `because ${id} first came after a fault, and lasted to the end of the run with seed ${String(seed)}`,
+        remedy: `A fault may have ${damage}. If the status is meant, say so with the option isServed.`,
+        property: ANSWERS_IN_THE_END,
+        ...(!isLoss && { needsCampaign: true }),
+      },
+    ];
+  });
+}
+
+type Cause = 'workload' | 'fault' | null;
+
+function urlOf({ request }: Operation): string | undefined {
+  return isFetch(request) ? request.url : undefined;
+}
+
+function hasSuccessStatus({ status = 0 }: Completed): boolean {
+  return status < 400;
+}
+
+/** A correct service hardly ever forgets its client or its data, so only the time before all faults shows that it is meant to. */
+function causeOfLoss(alike: readonly Completed[], status: number): Cause {
+  if (alike.some((each) => each.precedesFaults && each.status === status)) return 'workload';
+  const final = alike.slice(-MIN_LASTING);
+  if (final.length < MIN_LASTING || final.some((each) => each.status !== status)) return null;
+  // Requests of one kind can ask for different resources, of which some have never existed.
+  const before =
+    status === NOT_FOUND ? alike.filter((each) => final.map(urlOf).includes(urlOf(each))) : alike;
+  return before.some(hasSuccessStatus) ? 'fault' : null;
+}
+
+/**
+ * A correct shop sells out, at a time that does not depend on the faults. A lock that a fault has left behind always begins
+ * to refuse with that fault. So the evidence is whether a fault lies between the last success and the refusals.
+ */
+function causeOfRefusal(alike: readonly Completed[], status: number): Cause {
+  const byUrl = new Map<string | undefined, Completed[]>();
+  for (const each of alike) {
+    const group = byUrl.get(urlOf(each)) ?? [];
+    byUrl.set(urlOf(each), group);
+    group.push(each);
+  }
+  const groups = [alike, ...byUrl.values()];
+  const changes = groups.flatMap((group) => {
+    const refusals = group.slice(group.findLastIndex((each) => each.status !== status) + 1);
+    const [first, success] = [refusals[0], group.findLast(hasSuccessStatus)];
+    if (first === undefined || success === undefined || refusals.length < MIN_LASTING) return [];
+    const followsFault = first.faultsEndAt >= Math.min(success.requestedAt, first.requestedAt);
+    return { length: refusals.length, followsFault };
+  });
+  if (changes.some(({ followsFault }) => !followsFault)) return 'workload';
+  // Where requests contend, a short series of refusals can be at the end by chance.
+  const byChance = 2 * (1 + groups.reduce((most, group) => Math.max(most, longestEnded(group, status)), 0));
+  return changes.some(({ length }) => length > byChance) ? 'fault' : null;
+}
+
+/** The length of the longest series of a status that another status has ended. */
+function longestEnded(group: readonly Completed[], status: number): number {
+  let [longest, length] = [0, 0];
+  for (const each of group)
+    if (each.status === status) length += 1;
+    else [longest, length] = [Math.max(longest, length), 0];
+  return longest;
+}
