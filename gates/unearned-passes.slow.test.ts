@@ -93,7 +93,28 @@ const FORWARDING = `nodes: { b: counter, a: { ...counter, step: (state, input, n
   return counter.step(state, input, now, out);
 } } }`;
 
+/** After a restart, it responds with 503 until a lease of so many minutes has expired. */
+const leased = (minutes: number) =>
+  server(
+    `if (isRestarted && Date.now() < began + ${minutes} * 60_000) status = 503`,
+    `${IS_RESTARTED} const began = Date.now();`,
+  );
+
+const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1);`);
+
 const OMISSIONS: Record<string, Case> = {
+  'a recovery that takes hours, unlike one that waits for a lease': {
+    wrong: killedAt('3'),
+    files: { 'app.mjs': leased(720) },
+    rightFiles: { 'app.mjs': leased(12) },
+    says: 'because it came only after all clocks were moved ahead by',
+  },
+  'a start that fails for no known reason, unless that is declared': {
+    wrong: '...service',
+    right: "...serviceOf(program('./app.mjs', { tolerate: ['exit code 1'] }))",
+    files: { 'app.mjs': FAILS_ONCE },
+    says: 'the starts of app, because one failed although there was no fault',
+  },
   'a public service that has no mock': {
     wrong: '...service',
     right:

@@ -170,8 +170,8 @@ it.each<Partial<CheckReport>>([
     ).report('');
     return checkVerdict(reportOf({ 'PUT /b': RAN }, { ...gap, waivedRoutes })).isComplete;
   };
-  expect([isComplete(), isComplete('unchecked PUT /c')]).toEqual([false, false]);
-  expect([isComplete('unchecked PUT /a'), isComplete('unchecked *')]).toEqual([true, true]);
+  const entries = ['race PUT /a', 'unchecked PUT /c', 'unchecked PUT /a', 'unchecked *'];
+  expect(entries.filter((entry) => isComplete(entry))).toEqual(['unchecked PUT /a', 'unchecked *']);
 });
 
 it('is incomplete if a request has called a host that the simulation lacks', () => {

@@ -18,6 +18,11 @@ export class Contacts {
     return this.rootOf(a) === this.rootOf(b);
   }
 
+  /** Whether a node calls another, directly or through others, or is called by it, as a member is by its peer. */
+  mayNeed(node: NodeIndex, other: NodeIndex): boolean {
+    return this.calledBy(node).has(other) || this.callees[other]?.has(node) === true;
+  }
+
   /** Returns a node and all that it calls, directly or through others. */
   calledBy(node: NodeIndex): ReadonlySet<NodeIndex> {
     const called = new Set([node]);

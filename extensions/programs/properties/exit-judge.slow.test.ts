@@ -4,7 +4,7 @@ import type { Fault } from '../../../sim/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
-import { DISK_FAILED } from './exit-judge.ts';
+import { DISK_FAILED, SHUTDOWN } from './exit-judge.ts';
 
 /** Runs a worker that does something 6 s after its first start, and keeps running otherwise. */
 function workerThat(action: string, options: ProgramOptions = {}, ...faults: readonly Fault[]) {
@@ -23,6 +23,7 @@ function workerThat(action: string, options: ProgramOptions = {}, ...faults: rea
 const handling = (handler: string): string =>
   `process.on('uncaughtException', (error) => { ${handler} }); throw new Error('broken');`;
 const GIVING_UP = "console.error('the database is gone'); process.exit(3);";
+const NULL_READ = "Cannot read properties of null (reading 'connection')";
 const PAUSE = { kind: 'pause', node: 'app', for: SECOND / 2 } as const;
 
 it.each<[string, string, ProgramOptions, string | undefined]>([
@@ -35,6 +36,21 @@ it.each<[string, string, ProgramOptions, string | undefined]>([
   ['an exit whose error is declared', GIVING_UP, { tolerate: ['is gone'] }, undefined],
   ['a silent exit', 'process.exit(3)', {}, 'A program exits with an error: exit code 3'],
   ['an exit whose code is declared', 'process.exit(3)', { tolerate: ['exit code 3'] }, undefined],
+  [
+    'another code that begins alike',
+    'process.exit(13)',
+    { tolerate: ['exit code 1'] },
+    'A program exits with an error: exit code 13',
+  ],
+  ['faulty code with a declared word in a name', 'null.connection', { tolerate: [/connect/] }, NULL_READ],
+  ['faulty code that is declared', 'null.connection', { tolerate: ["reading 'connection'"] }, undefined],
+  ['faulty code in a program that merely restarts', 'null.connection', { restart: '1s' }, NULL_READ],
+  [
+    'a handler after an earlier declared line',
+    `console.error('is gone'); ${handling('process.exit(1)')}`,
+    { tolerate: ['is gone'] },
+    'broken',
+  ],
   ['an exit with the code 0', 'process.exit(0)', {}, undefined],
 ])('without a fault, judges %s', async (_name, action, options, message) => {
   expect((await workerThat(action, options)).violation?.message).toBe(message);
@@ -71,4 +87,31 @@ const saving = (onError: string): string =>
 testExcuse(DISK_FAILED, {
   alone: () => workerThat(saving('console.error(error)'), {}, FULL_DISK),
   withBug: () => workerThat(saving("console.error(new TypeError('no handler'))"), {}, FULL_DISK),
+});
+
+it('a full disk does not excuse the exit of a program that has not written', async () => {
+  expect((await workerThat(GIVING_UP, {}, FULL_DISK)).violation?.property).toBe('no-crash');
+});
+
+it('a failed sync excuses an exit', async () => {
+  const syncing = "try { fs.writeFileSync('data', 'x', { flush: true }); } catch { process.exit(1); }";
+  const run = await workerThat(syncing, {}, { kind: 'syncError', node: 'app', for: 5 * SECOND });
+  expect({ violation: run.violation, starts: run.programs?.[0]?.starts }).toEqual({
+    violation: null,
+    starts: 2,
+  });
+});
+
+function stoppedWith(handler: string) {
+  const app = programWith(`process.on('SIGTERM', () => { ${handler} }); setInterval(() => {}, 1000);`);
+  return observedRun(defineSystem({ nodes: { app }, duration: 20 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
+  });
+}
+
+testExcuse(SHUTDOWN, {
+  alone: () =>
+    stoppedWith("setTimeout(() => (console.error('connections are still open'), process.exit(1)), 3000)"),
+  withBug: () =>
+    stoppedWith('try { null.close(); } catch ({ message }) { console.error(message); process.exit(1); }'),
 });

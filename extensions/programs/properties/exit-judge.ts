@@ -10,6 +10,8 @@ import type {
 } from '../../../sim/index.ts';
 import { NO_CRASH } from '../../../sim/checks/property/built-in.ts';
 import type { SyncNote } from '../os/disk/files.ts';
+import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { isServiceFault } from '../services/service-faults.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
@@ -30,6 +32,15 @@ export const FAILED_START = defineExcuse({ effect: 'exempt', cause: 'as a start 
 /** A program that cannot write, or does not know what a failed sync has left on its disk, does best to stop. */
 export const DISK_FAILED = defineExcuse({ effect: 'exempt', cause: 'as an exit on a failing disk' });
 
+/** A program that is told to stop may be unable to close its connections in time, and reports that with its exit code. */
+export const SHUTDOWN = defineExcuse({
+  effect: 'exempt',
+  cause: 'as a shutdown that ended with an error code',
+});
+
+/** The time after a signal within which an exit counts as its consequence. */
+const MAX_SHUTDOWN = 60 * SECOND;
+
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
@@ -39,8 +50,13 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   private readonly report: Reporter;
   /** The last error that each program has logged since it started. */
   private readonly logged = new Map<NodeIndex, { readonly text: string; readonly at: Micros }>();
-  /** The nodes whose disks have failed a sync since their programs started. */
-  private readonly failedSyncs = new Set<NodeIndex>();
+  /** When each node's disk has last failed a sync, since its program started. */
+  private readonly failedSyncs = new Map<NodeIndex, Micros>();
+  /** The nodes whose programs have failed to reach a server. */
+  private readonly unreached = new Set<NodeIndex>();
+  /** For each node, a failed start that neither a fault nor an unreachable server explains. */
+  private readonly unexplained = new Map<NodeIndex, string>();
+  private hasFault = false;
 
   constructor(view: WorldView<ProcessTypes>, report: Reporter) {
     this.view = view;
@@ -53,11 +69,17 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   }
 
   onNote(node: NodeIndex, observed: unknown): void {
-    const note = observed as LogNote | StartNote | SyncNote | null;
+    const note = observed as LogNote | StartNote | SyncNote | UnreachedNote | null;
+    this.hasFault ||= isServiceFault(observed);
     if (note?.kind === 'start') this.onStart(node);
-    else if (note?.kind === 'fsync-failed') this.failedSyncs.add(node);
+    else if (note?.kind === 'fsync-failed') this.failedSyncs.set(node, this.view.now);
+    else if (note?.kind === 'unreached') this.unreached.add(node);
     else if (note?.kind === 'log' && note.level === 'error')
       this.logged.set(node, { text: readableLine(note.text), at: this.view.now });
+  }
+
+  onFault(): void {
+    this.hasFault = true;
   }
 
   /** Judges an exit. `hasStartedUp` says whether the program had completed its start. */
@@ -70,15 +92,23 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       return excuse(isBlanket || tolerate !== undefined ? DECLARED_EXIT : FAILED_START, exit.error.message);
     // A migration is repeated until it succeeds, and `migration-succeeds` checks that it does.
     if (exit.exitCode === 0 || view.version?.(node) === 'migrating') return;
-    const logged = this.logged.get(node);
+    const { signalledAt } = program.termination;
+    const shutdown = signalledAt === null ? Infinity : view.localClock(node) - signalledAt;
+    const last = this.logged.get(node);
+    const logged = last && view.now - last.at <= Math.min(MAX_LOG_AGE, shutdown) ? last.text : null;
     const code = `exit code ${exit.exitCode}`;
-    const error = logged && view.now - logged.at <= MAX_LOG_AGE ? parseLoggedError(logged.text) : null;
+    const error = logged === null ? null : parseLoggedError(logged);
     const seen = `${view.name(node)} ended with ${code}${error === null ? '' : `, after ${formatError(error)}`}`;
-    if (isBlanket || [code, logged?.text ?? []].flat().some((text) => isTolerated(text, tolerate ?? [])))
+    if ([code, logged ?? []].flat().some((text) => isTolerated(text, tolerate ?? [])))
       return excuse(DECLARED_EXIT, seen);
     if (error === null || !isProgrammingError(error.message)) {
-      if (program.files.disk.isFull || this.failedSyncs.has(node)) return excuse(DISK_FAILED, seen);
-      if (!hasStartedUp && restart !== false) return excuse(FAILED_START, seen);
+      if (isBlanket) return excuse(DECLARED_EXIT, seen);
+      if (shutdown <= MAX_SHUTDOWN) return excuse(SHUTDOWN, seen);
+      if (this.hasDiskFailed(node, program)) return excuse(DISK_FAILED, seen);
+      if (!hasStartedUp && restart !== false) {
+        if (!this.hasFault && !this.unreached.has(node)) this.unexplained.set(node, seen);
+        return excuse(FAILED_START, seen);
+      }
     }
     report.violate(NO_CRASH.id, {
       node,
@@ -87,5 +117,24 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       seen,
       remedy: `If the program may exit like this, declare it: tolerate: ['${error === null ? code : 'a part of the message'}'].`,
     });
+  }
+
+  /** Doubts a program that has started in the end, if nothing explains why an earlier start failed. */
+  doubtStart(node: NodeIndex): void {
+    const seen = this.unexplained.get(node);
+    if (seen === undefined) return;
+    const reason = 'because one failed although there was no fault, and no server was unreachable';
+    const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
+    this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
+  }
+
+  private hasDiskFailed(node: NodeIndex, { files }: RunningProgram): boolean {
+    const now = this.view.localClock(node);
+    return (
+      this.view.now - (this.failedSyncs.get(node) ?? -Infinity) <= MAX_LOG_AGE ||
+      [files.disk, ...files.mounts.values()].some(
+        ({ ranOutAt }) => now - (ranOutAt ?? -Infinity) <= MAX_LOG_AGE,
+      )
+    );
   }
 }

@@ -117,7 +117,7 @@ const afterWipeOf = (node: string): MockWorld =>
   ).end();
 
 testExcuse(NEVER_STARTED, {
-  alone: () => fail(new MockWorld(programsRestart).exchange(BOB, {}), 3).end(),
+  alone: () => fail(new MockWorld(programsRestart).exchange(BOB, {}), 2).end(),
   withBug() {
     const world = fail(new MockWorld(programsRestart).exchange(BOB, {}), 3);
     world.start(BOB).invocation = {};
@@ -138,6 +138,14 @@ it.each([
     expect(world.end().violation !== null).toBe(isViolated);
   },
 );
+
+it('a lost disk does not excuse a program that only shares a client with its node', () => {
+  const world = fail(new MockWorld(programsRestart), 1, undefined, 1)
+    .emit('onSend', BOB, ANN)
+    .emit('onSend', BOB, DB);
+  fail(world.emit('onFault', { kind: 'diskWipe', node: 'db' }), 3, connect);
+  expect(world.end().violation?.id).toBe('programs-restart');
+});
 
 it.each([
   ['server', listen],

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { durationOfMicros, formatCount } from '../../../sim/format/text/number-format.ts';
 import { SECOND, defineExcuse } from '../../../sim/index.ts';
 import type {
   Excuse,
@@ -173,7 +173,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, observed: unknown): void {
     const note = observed as EndNote | StartNote | null;
     if (note?.kind === 'start') this.recordStart(node);
-    else if (note?.kind === 'end') this.recordEnd(node, isOwnExit(note) ? note : null);
+    else if (note?.kind === 'end') this.recordEnd(node, note);
     else this.hasFault ||= isServiceFault(observed);
   }
 
@@ -231,14 +231,16 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     this.giveUp(({ count, restarts }) => !restarts || count >= SUSPECT_AFTER_FAILURES);
     for (const [node, failing] of this.failingNodes())
       if (this.needsOperator(node, failing)) this.report.excuse?.(PROGRAMS_RESTART, DISK_LOST);
+    for (const [node, starts] of this.nodes)
+      if (starts.hasRun || this.hasStartedUp(starts, this.view.localClock(node))) this.exits.doubtStart(node);
     const violation = this.violationAt(this.view.now);
     if (violation !== null) this.report.violate(PROGRAMS_RESTART, violation);
     for (const [node, { followsFault, count, last }, { hasRun }] of this.failingNodes())
-      if (this.hasServed && !hasRun && !followsFault && count >= SUSPECT_AFTER_FAILURES)
+      if (this.hasServed && !hasRun && !followsFault)
         this.report.excuse?.(
           PROGRAMS_RESTART,
           NEVER_STARTED,
-          `${count} starts of ${this.view.name(node)} have failed, the last with exit code ${last.exitCode}`,
+          `${formatCount(count, 'start')} of ${this.view.name(node)} ${count === 1 ? 'has' : 'have'} failed, the last with exit code ${last.exitCode}`,
         );
   }
 
@@ -274,14 +276,16 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     this.nodes.set(node, { ...before, current });
   }
 
-  /** Records that a node's program has ended. `exit` is null if a signal or a power loss ended it. */
-  private recordEnd(node: NodeIndex, exit: EndNote | null): void {
+  /** Records that a node's program has ended. `end` is null if a power loss ended it. */
+  private recordEnd(node: NodeIndex, end: EndNote | null): void {
+    const exit = end !== null && isOwnExit(end) ? end : null;
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
     if (starts === undefined || program === null) return;
     const { hasListened, hasConnected } = program.kernel.ports.activity;
     const hasRun = this.hasStartedUp(starts, this.view.localClock(node)) || exit?.exitCode === 0;
-    if (exit !== null) this.exits.judge(node, program, exit, hasRun);
+    // The codes from 128 on name the signal.
+    if (end !== null && (exit !== null || end.exitCode < 128)) this.exits.judge(node, program, end, hasRun);
     starts.current = null;
     starts.hasListened ||= hasListened;
     starts.hasLoaded ||= program.hasLoaded;
@@ -353,7 +357,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     const { view, lostDisks, contacts } = this;
     if (lostDisks.size === 0) return false;
     const needs = (other: NodeIndex): boolean =>
-      other === node || sharesFiles || (dependsOnOthers && contacts.areLinked(node, other));
+      other === node || sharesFiles || (dependsOnOthers && contacts.mayNeed(node, other));
     return Array.from({ length: view.nodeCount }, (_, other) => other).some(
       (other) => lostDisks.has(view.name(other)) && needs(other),
     );

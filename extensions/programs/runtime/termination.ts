@@ -100,11 +100,13 @@ export class Termination {
   private isHeld = false;
   /** The signal that killed the program, or the machine's last one, even if the program has handled it. */
   private signalled: string | null = null;
+  /** The local time of the machine's last signal, or null. */
+  signalledAt: number | null = null;
   private lastError: EndNote['error'] = null;
   /** The error that fails the run, which `RunningProgram.settle` throws. An expected crash sets none. */
   private failure: { readonly error: unknown } | null = null;
   /** The last uncaught error that was offered to the program's handlers, and has not ended it. */
-  private handled: { readonly error: unknown; readonly at: number } | null = null;
+  private handled: { readonly error: unknown; readonly at: number; readonly lastLog: string } | null = null;
   /** Whether `beforeExit` has been emitted. */
   private hasEmittedBeforeExit = false;
 
@@ -129,7 +131,7 @@ export class Termination {
   fail(process: SimulatedProcess, error: unknown, promise: unknown): void {
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
-    this.handled = { error, at: this.kernel.now };
+    this.handled = { error, at: this.kernel.now, lastLog: currentProgramOrNull()?.lastLog ?? '' };
     try {
       // Offer the error to the program's handlers in Node's order; the first one that takes it prevents the
       // crash.
@@ -170,12 +172,12 @@ export class Termination {
     else this.failure ??= { error };
   }
 
-  /** Whether an uncaught error does not fail the run. A delay in the option `restart` alone allows every one. */
+  /** Whether an uncaught error does not fail the run. A delay in the option `restart` alone allows all but faulty code. */
   private expects(error: unknown): boolean {
     const { restart, tolerate } = this.options;
     if (tolerate !== undefined) return isTolerated(error, tolerate);
-    if (restart !== undefined) return restart !== false;
-    return isFailedStart(this.kernel) && !isProgrammingError(thrownText(error));
+    if (isProgrammingError(thrownText(error))) return false;
+    return restart === undefined ? isFailedStart(this.kernel) : restart !== false;
   }
 
   /**
@@ -215,7 +217,8 @@ export class Termination {
     if (this.exitCode !== null || this.hasFinished) return;
     const number = SIGNAL_NUMBERS[signal] ?? 0;
     // A machine restarts a program that it has signalled, however that program exits.
-    if (this.ended === null && isSignal(signal)) this.signalled = signal;
+    if (this.ended === null && isSignal(signal))
+      [this.signalled, this.signalledAt] = [signal, this.kernel.now];
     if (signal !== 'SIGKILL' && process.emit(signal, signal, number)) return;
     if (NON_TERMINATING_SIGNALS.includes(signal)) return;
     this.signalled = signal;
@@ -293,18 +296,26 @@ export class Termination {
   }
 
   /** A handler that logs an uncaught error and then exits with an error code has not prevented the crash. */
-  private blameHandledError(): void {
+  private blameHandledError(code: number): void {
     const { handled, kernel, options } = this;
-    if (handled === null || this.ended !== null || this.signalled !== null) return;
+    if (handled === null || this.ended !== null) return;
+    // A shutdown may fail because others are down. A signal that kills the program is no consequence of the error.
+    const isInShutdown = this.signalledAt !== null && handled.at >= this.signalledAt;
+    if (
+      this.signalled !== null &&
+      !(isInShutdown && code < 128 && isProgrammingError(thrownText(handled.error)))
+    )
+      return;
     // `tolerate` may also name what the handler has logged.
-    const isDeclared = isTolerated(currentProgramOrNull()?.lastLog, options.tolerate ?? []);
+    const { lastLog = '' } = currentProgramOrNull() ?? {};
+    const isDeclared = lastLog !== handled.lastLog && isTolerated(lastLog, options.tolerate ?? []);
     if (kernel.now - handled.at <= SHUTDOWN_MICROS && !isDeclared) this.recordCrash(handled.error);
   }
 
   /** Ends the process. Its machine keeps running, and may restart it. */
   private end(code: number): void {
     if (this.exitCode !== null) return;
-    if (code !== 0) this.blameHandledError();
+    if (code !== 0) this.blameHandledError(code);
     this.exitCode = code;
     for (const action of this.atEnd) action();
     const { signalled: signal, lastError, thrown } = this;

@@ -19,12 +19,26 @@ export function checkTolerated(caller: string, tolerate: unknown): void {
 
 /** Whether a pattern matches the name and message or the code of an error, or of one of its causes. */
 export function isTolerated(error: unknown, patterns: ToleratedErrors): boolean {
-  return textsOf(error, MAX_CAUSES).some((text) =>
-    // Unlike `test`, `search` does not depend on a pattern's `lastIndex`.
-    patterns.some((pattern) =>
-      typeof pattern === 'string' ? text.includes(pattern) : text.search(pattern) >= 0,
-    ),
-  );
+  return textsOf(error, MAX_CAUSES).some((text) => patterns.some((pattern) => matches(text, pattern)));
+}
+
+/** Matches the names of variables and properties in V8's messages. */
+const NAMES_IN_CODE = /'[^']*'|\S+(?= is not )/g;
+
+/** A word such as `connect` does not declare faulty code that merely uses a variable or a function of that name. */
+function matches(text: string, pattern: string | RegExp): boolean {
+  if (typeof pattern === 'string' && /^exit code \d+$/.test(pattern))
+    return new RegExp(`${pattern}\\b`).test(text);
+  // The copy has no `lastIndex` from an earlier search.
+  const found =
+    typeof pattern === 'string'
+      ? text.includes(pattern)
+        ? pattern
+        : undefined
+      : new RegExp(pattern).exec(text)?.[0];
+  if (found === undefined) return false;
+  const [message = ''] = text.split('\n', 1);
+  return !isEngineError(message) || /\s/.test(found) || message.replace(NAMES_IN_CODE, '').includes(found);
 }
 
 function textsOf(error: unknown, depth: number): readonly string[] {
@@ -44,9 +58,18 @@ function textsOf(error: unknown, depth: number): readonly string[] {
 const PROGRAMMING_ERROR =
   /\b(?:TypeError: (?!fetch failed|terminated)|ReferenceError: |AssertionError\b|panic: runtime error: )/;
 
+/** The messages with which V8 reports faulty code. */
+const ENGINE_ERROR =
+  /\bCannot (?:read|set|destructure) propert|\bis not (?:a function|a constructor|defined|iterable)$/;
+
+/** Whether a message, which may lack the name of its error, is one of those. */
+export function isEngineError(message: string): boolean {
+  return ENGINE_ERROR.test(message);
+}
+
 /** Whether the text of an error shows faulty code. */
 export function isProgrammingError(error: string): boolean {
-  return PROGRAMMING_ERROR.test(error);
+  return PROGRAMMING_ERROR.test(error) || isEngineError(error);
 }
 
 /** The first line of an error, and where it was thrown. */

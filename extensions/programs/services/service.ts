@@ -8,7 +8,7 @@ import { serializeResponse, parseBody } from './content.ts';
 import type { SerializedResponse } from './content.ts';
 import { ServiceFaults, REQUEST_FAULTS, isRecovering, trace } from './service-faults.ts';
 import type { ServiceFault } from './service-faults.ts';
-import { NotSimulated } from './not-simulated.ts';
+import { NotSimulated, UnknownOperation } from './not-simulated.ts';
 import type { Route, Router, ServiceAnswer, ServiceRequest } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
@@ -285,10 +285,12 @@ function callRoute<State>(route: Route<State>, name: string, request: ServiceReq
   try {
     return route(request);
   } catch (error) {
-    if (!(error instanceof NotSimulated)) throw error;
+    if (!(error instanceof NotSimulated || error instanceof UnknownOperation)) throw error;
     const message =
-      `${program().name} gets ${name} with the parameter ${shorten(error.message)}, which is not simulated. ` +
-      `If the real API has it and it does not matter here, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
+      error instanceof UnknownOperation
+        ? `${program().name} gets ${name}, which is not simulated. If the real API has it, write the mock with httpService.`
+        : `${program().name} gets ${name} with the parameter ${shorten(error.message)}, which is not simulated. ` +
+          `If the real API has it and it does not matter here, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
     const refusal = new ImpureProcessError('call', message, error);
     program().termination.failRun(refusal);
     throw refusal;

@@ -31,9 +31,9 @@ export function consensusAudit({ system, scope }: AuditedRun): Audit {
     results: ({ properties }) =>
       inspection([LEADER_COMMITS], properties, {
         id: LEADER_COMMITS.id,
-        reason: 'was not checked, because no write was sent after the faults',
+        reason: 'because no write was sent after the faults',
         remedy: 'Declare the request that commits an entry, in consensus.write.',
-        isWarning: true,
+        needsCampaign: true,
       }),
   };
 }

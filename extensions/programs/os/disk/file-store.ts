@@ -16,6 +16,9 @@ export abstract class FileStore {
   /** Orders the calls of all programs that use the store; null while only one program uses it. */
   timeline: Timeline | null;
 
+  /** The value of `clock` when a write last found no room, or null. */
+  ranOutAt: Micros | null = null;
+
   constructor(name: string | null) {
     this.name = name;
     this.timeline = name === null ? null : new Timeline();

@@ -191,7 +191,9 @@ export class Files {
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
     const node = fileOf('write', file.node);
     const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
-    if (at + data.length > node.size && file.store.isFull && requested === undefined) {
+    const lacksRoom = at + data.length > node.size && file.store.isFull;
+    if (lacksRoom || requested !== undefined) file.store.ranOutAt = file.store.clock;
+    if (lacksRoom && requested === undefined) {
       this.report('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }

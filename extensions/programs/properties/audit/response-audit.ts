@@ -5,6 +5,7 @@ import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
+import { isEngineError } from '../../runtime/tolerated-errors.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
@@ -103,17 +104,11 @@ function lastingChanges(
   return isServedAsStated === undefined ? lastingRefusals(plain, input.seed) : [];
 }
 
-/** The messages with which V8 reports faulty code. The response to a call lacks the error's name. */
-const ENGINE_ERROR =
-  /^Cannot (?:read|set|destructure) propert|\bis not (?:a function|a constructor|defined|iterable)$/;
-
 /** A function may reject a call on purpose, as a server does with a 4xx status. An error of the language is like a 500. */
 function faultyCalls(completed: readonly Completed[]): readonly ObligationResult[] {
   const faulty = completed.filter(
     ({ request, response, precedesFaults }) =>
-      precedesFaults &&
-      !isFetch(request) &&
-      ENGINE_ERROR.test((Object(response) as HttpResponse).error ?? ''),
+      precedesFaults && !isFetch(request) && isEngineError((Object(response) as HttpResponse).error ?? ''),
   );
   const remedy = 'If the call is meant to fail, catch the error in its function, and return a result.';
   return byKind(faulty).flatMap(([first]) =>

@@ -20,6 +20,9 @@ import { AwaitedExpiries, REACTION_TIME, expiriesIn, formatExpiry, unfinishedWor
 import type { Expiry } from './expiries.ts';
 import { recordSlowRecovery } from './recovery-findings.ts';
 
+/** A system that recovers only after a longer jump of the clocks has an outage that its users would hardly accept. */
+const MAX_PLAUSIBLE_LEASE = 15 * MINUTE;
+
 /** The number of events after which a wait ends. The run's `maxRecovery` bounds its virtual time. */
 const MAX_EVENTS = 50_000;
 
@@ -197,6 +200,13 @@ export class RecoveryWait {
         ? `after all clocks were moved ahead by ${durationOfMicros(this.jumps.total)}`
         : `${this.waited} into the recovery`;
       if (this.overdue !== null) recordSlowRecovery(view, id, when, this.overdue);
+      if (this.hasJumped && this.jumps.total > MAX_PLAUSIBLE_LEASE)
+        report.obligation?.({
+          id: `the recovery for ${id}`,
+          isMet: false,
+          reason: `because it came only ${when}`,
+          remedy: 'If the system may take so long, give the property the option recoversWithin.',
+        });
     } else if (silence !== null && outstanding.needsExpiry === true) {
       // Silence explains a missing response well, but missing data in a response only in some systems.
       report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);

@@ -29,8 +29,9 @@ export class MockProgram {
   readonly loader = { Module: { _cache: {} as Record<string, object> } };
   readonly childProcesses = { all: [] };
   readonly sockets = [];
+  readonly termination = { signalledAt: null };
   invocation: object = { restart: '1s' };
-  readonly files = { written: new Set<string>(), disk: { isFull: false } };
+  readonly files = { written: new Set<string>(), disk: { isFull: false, ranOutAt: null }, mounts: new Map() };
   goroutines: (() => string[]) | null = null;
   hasTerminated = false;
   hasLoaded = true;

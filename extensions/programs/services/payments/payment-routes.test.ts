@@ -188,7 +188,6 @@ it('takes a payment through a decline, a hold, a partial capture and two refunds
 
 it.each<[string, number, string | undefined]>([
   ['charges/none', 404, 'resource_missing'],
-  ['charges/search', 404, undefined],
   ['charges?limit=x', 400, 'parameter_invalid_integer'],
   ['charges?starting_after=a&ending_before=b', 400, 'parameters_exclusive'],
   ...['created[eq]=1', 'created=x', 'expand=customer', 'expand[]=a.b.c.d.e'].map(

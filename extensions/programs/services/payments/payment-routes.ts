@@ -1,4 +1,5 @@
 import { parseForm } from '../content.ts';
+import { UnknownOperation } from '../not-simulated.ts';
 import type { RefuseParameter } from '../not-simulated.ts';
 import type { Route, Routes } from '../routes.ts';
 import { ApiError, find } from './errors.ts';
@@ -113,11 +114,7 @@ function routeOf(
   const known = new Set(['expand', ...implemented, ...inert]);
   return (received) => {
     // A search is an endpoint of its own, not the object with this id.
-    if (received.params['id'] === 'search')
-      return {
-        status: 404,
-        body: { error: { type: 'invalid_request_error', message: 'The mock does not implement search.' } },
-      };
+    if (received.params['id'] === 'search') throw new UnknownOperation();
     const body: unknown = received.body;
     const parameters = { ...parseForm(received.search ?? ''), ...(typeof body === 'object' && body) };
     for (const name of Object.keys(parameters)) if (!known.has(name)) refuse(name);

@@ -3,7 +3,7 @@ import type { ProgramProcess } from '../../../../platform/programs/loadable-proc
 import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
-import { parameterRefusal } from '../not-simulated.ts';
+import { UnknownOperation, parameterRefusal } from '../not-simulated.ts';
 import type { IgnoreOptions } from '../not-simulated.ts';
 import type { ServiceAnswer } from '../routes.ts';
 import type { Refusal } from '../service.ts';
@@ -18,6 +18,15 @@ export interface PaymentServiceOptions extends CommonServiceOptions, IgnoreOptio
   /** Secret that signs the webhooks. Default: `whsec_test`. */
   readonly webhookSecret?: string;
 }
+
+const OTHER_ENDPOINTS = Object.fromEntries(
+  ['GET', 'POST', 'DELETE'].map((method) => [
+    `${method} /v1/{path+}`,
+    (): never => {
+      throw new UnknownOperation();
+    },
+  ]),
+);
 
 /**
  * A node that mocks Stripe at `api.stripe.com`, for the `stripe` package or plain HTTP: customers, payment intents,
@@ -39,7 +48,7 @@ export function paymentService(options: PaymentServiceOptions = {}): ProgramProc
     host: 'api.stripe.com',
     ...common,
     state: { customers: [], paymentIntents: [], charges: [], refunds: [] },
-    routes: paymentRoutes(parameterRefusal('paymentService', ignoreParameters)),
+    routes: { ...paymentRoutes(parameterRefusal('paymentService', ignoreParameters)), ...OTHER_ENDPOINTS },
     idempotencyKey: 'Idempotency-Key',
     keyRules: STRIPE_KEYS,
     refusal,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { parameterRefusal } from '../not-simulated.ts';
+import { UnknownOperation, parameterRefusal } from '../not-simulated.ts';
 import { routeCaller } from '../testing/call-routes.ts';
 import { etagOf } from './objects.ts';
 import { storageRoutes } from './storage-routes.ts';
@@ -17,8 +17,13 @@ function storage(ignored: string[] = []) {
   mock.now += 500;
   mock.call('PUT /b/a', 'x');
   const outcome = (...request: Parameters<typeof mock.call>) => {
-    const { status, body } = mock.call(...request);
-    return textsOf(String(body), 'Code')[0] ?? status;
+    try {
+      const { status, body } = mock.call(...request);
+      return textsOf(String(body), 'Code')[0] ?? status;
+    } catch (error) {
+      if (error instanceof UnknownOperation) return 'refused';
+      throw error;
+    }
   };
   return Object.assign(mock, { outcome });
 }
@@ -157,7 +162,7 @@ it.each<[string, Record<string, string>, string | number, string | undefined]>([
   ['DELETE /b/a', {}, 204, undefined],
   ['DELETE /b/none', { 'if-match': '"0"' }, 204, 'x'],
   ['GET /b/none', {}, 'NoSuchKey', 'x'],
-  ['GET /b/a?acl', {}, 'NotImplemented', 'x'],
+  ['GET /b/a?acl', {}, 'refused', 'x'],
   ['GET /b/a?response-expires=1&response-content-type=a%0A', {}, 'InvalidArgument', 'x'],
   ['GET /b?list-type=2&max-keys=-1', {}, 'InvalidArgument', 'x'],
   ['POST /b/a?uploadId=none', {}, 'NoSuchUpload', 'x'],
@@ -238,7 +243,7 @@ const FIRST_PART = '<PartNumber>1</PartNumber>';
 it.each<[string, string, Record<string, string>, string | number]>([
   [`PUT ${UPLOAD}&partNumber=1.5`, '', {}, 'InvalidArgument'],
   [`PUT ${UPLOAD}&partNumber=1`, '', { 'content-md5': 'AAAA' }, 'InvalidDigest'],
-  [`PUT ${UPLOAD}&partNumber=1`, '', { 'x-amz-copy-source': 'b/a' }, 'NotImplemented'],
+  [`PUT ${UPLOAD}&partNumber=1`, '', { 'x-amz-copy-source': 'b/a' }, 'refused'],
   [`POST ${UPLOAD}`, FIRST_PART, {}, 'MalformedXML'],
   [`POST ${UPLOAD}`, `${FIRST_PART}<ETag>*</ETag>`, {}, 'InvalidPart'],
   [`POST ${UPLOAD}`, `${FIRST_PART}<ETag>${ETAG}</ETag>`, { 'if-none-match': '*' }, 'PreconditionFailed'],
@@ -247,11 +252,11 @@ it.each<[string, string, Record<string, string>, string | number]>([
   ['POST /b?delete', '<Key>a</Key>', { 'content-md5': 'AAAA' }, 'InvalidDigest'],
   ['GET /b?list-type=2&max-keys=x', '', {}, 'InvalidArgument'],
   ['GET /b/a?response-a:b=1', '', {}, 'InvalidArgument'],
-  ['GET /b/a?prefixes', '', {}, 'NotImplemented'],
-  ['GET /b/a?no-prefix', '', {}, 'NotImplemented'],
+  ['GET /b/a?prefixes', '', {}, 'refused'],
+  ['GET /b/a?no-prefix', '', {}, 'refused'],
   ['GET /b/a', '', { range: 'kilobytes=5-' }, 200],
   ['GET /b/a?X-Amz-Date=20251231T235950Z&X-Amz-Expires=10.5', '', {}, 200],
-  ['PUT /', '', {}, 'NotImplemented'],
+  ['PUT /', '', {}, 'refused'],
   ['PUT /b', '', {}, 200],
   [`PUT /b/${'k'.repeat(1024)}`, '', {}, 200],
 ])('responds during an upload to request %#', (line, body, headers, expected) => {

@@ -1,3 +1,4 @@
+import { UnknownOperation } from '../not-simulated.ts';
 import type { RefuseParameter } from '../not-simulated.ts';
 import type { Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { deleteObjects, listObjects } from './bucket-operations.ts';
@@ -44,8 +45,8 @@ const OPERATIONS: Readonly<
   'DELETE object uploadId': abortUpload,
 };
 
-function notImplemented(operation: string): ServiceAnswer {
-  return xmlError(501, 'NotImplemented', `storageService() does not simulate this: ${operation}`);
+function notImplemented(operation: string): never {
+  throw new UnknownOperation(operation);
 }
 
 function refuseUnimplemented({ method, headers, query }: ServiceRequest, refuse: RefuseParameter): void {

@@ -93,7 +93,11 @@ export function fileCalls(process: LinuxProcess): Calls {
         return process.unsimulated(`fallocate with the mode ${mode}`, ERRNO.EOPNOTSUPP);
       return onDisk('change', () => {
         if (offset + length <= file.size) return;
-        if (files.storeOf(file.node).isFull) fail(ERRNO.ENOSPC);
+        const store = files.storeOf(file.node);
+        if (store.isFull) {
+          store.ranOutAt = store.clock;
+          fail(ERRNO.ENOSPC);
+        }
         if (mode === 0) file.resize(offset + length);
       });
     },
