@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { describe } from 'vitest';
-import { forgetful, server, testCases } from './testing/small-campaigns.ts';
+import { KILL, forgetful, server, testCases } from './testing/small-campaigns.ts';
 import type { Case } from './testing/small-campaigns.ts';
 
 /* Each system would pass although its runs have shown nothing. Its correct neighbour passes. */
@@ -104,7 +104,7 @@ const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1)
 
 const OMISSIONS: Record<string, Case> = {
   'a recovery that takes hours, unlike one that waits for a lease': {
-    wrong: killedAt('3'),
+    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
     files: { 'app.mjs': leased(720) },
     rightFiles: { 'app.mjs': leased(12) },
     says: 'because it came only after all clocks were moved ahead by',

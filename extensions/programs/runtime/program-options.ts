@@ -42,7 +42,7 @@ export interface ProgramOptions {
   readonly restartAfter?: Duration;
   /**
    * `false` disables restarts. A duration is like {@link ProgramOptions.restartAfter}, but also accepts every uncaught
-   * error, unless `tolerate` is given.
+   * error that does not show faulty code, unless `tolerate` is given.
    */
   readonly restart?: Duration | false;
   /**
