@@ -100,6 +100,9 @@ const leased = (minutes: number) =>
     `${IS_RESTARTED} const began = Date.now();`,
   );
 
+const failingAfterRestart = (code: string) =>
+  server(`try { if (isRestarted && count === 1) { ${code} } } catch (error) { console.error(error); status = 500; }`, IS_RESTARTED);
+
 const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1);`);
 
 const OMISSIONS: Record<string, Case> = {
@@ -108,6 +111,12 @@ const OMISSIONS: Record<string, Case> = {
     files: { 'app.mjs': leased(720) },
     rightFiles: { 'app.mjs': leased(12) },
     says: 'because it came only after all clocks were moved ahead by',
+  },
+  'a server error from faulty code soon after a fault, unlike one that the fault explains': {
+    wrong: `...service, ${KILL}, duration: '10s'`,
+    files: { 'app.mjs': failingAfterRestart('null.total') },
+    rightFiles: { 'app.mjs': failingAfterRestart("throw new Error('not connected yet')") },
+    says: 'because faulty code has logged this',
   },
   'a start that fails for no known reason, unless that is declared': {
     wrong: '...service',

@@ -85,6 +85,8 @@ export class Actor {
    */
   status: number | null = null;
   body = '';
+  /** The target of the response, if that is a redirect. */
+  location: string | undefined;
   /** The call after which the request is paused, if any. */
   pauseAfter: CallName | null = null;
   /** Whether the request's further calls are held back. `isHeld` is set once such a call is waiting. */

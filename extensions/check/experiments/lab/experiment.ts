@@ -19,6 +19,8 @@ export interface Outcome {
   readonly statuses: Partial<Readonly<Record<ActorName, number>>>;
   /** The bodies of the responses. */
   readonly bodies: Partial<Readonly<Record<ActorName, string>>>;
+  /** The targets of the responses that are redirects. */
+  readonly locations?: Partial<Readonly<Record<ActorName, string>>>;
   /** What the service's clock showed before the first request, and after the data were read, in milliseconds since 1970. */
   readonly startedAt: number;
   readonly endedAt: number;
@@ -82,6 +84,8 @@ export class Experiment {
     const close = this.lab.send(actor, request, instance, (response) => {
       actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;
+      const at = response.headers.findIndex((each, index) => index % 2 === 0 && /^location$/i.test(each));
+      if (at >= 0 && response.status >= 300) actor.location = response.headers[at + 1];
       actor.recordActivity(this.lab.now);
       receive?.(response);
     });
@@ -172,6 +176,7 @@ export class Experiment {
     return {
       statuses: Object.fromEntries(actors.map(({ name, status }) => [name, status])),
       bodies: Object.fromEntries(actors.map(({ name, body }) => [name, body])),
+      locations: Object.fromEntries(actors.flatMap(({ name, location }) => (location === undefined ? [] : [[name, location]]))),
       startedAt: this.startedAt,
       endedAt: lab.wallTime,
       changes: lab.changes(this.base, this.state),

@@ -54,7 +54,7 @@ function evaluate({
     A: outcome({ A: twice.statuses.A ?? 0 }, once, { calls: own('A') }),
     B: outcome({ B: twice.statuses.A ?? 0 }, once, { calls: own('B') }),
     AB: twice,
-    BA: { ...twice, statuses: swap(twice.statuses), bodies: swap(twice.bodies), calls },
+    BA: { ...twice, statuses: swap(twice.statuses), bodies: swap(twice.bodies), locations: swap(twice.locations ?? {}), calls },
   };
   const roles = new TableRoles(read);
   roles.observe(twice);
@@ -328,4 +328,12 @@ it("names a race in a middleware's writes without its route, so that all routes 
   const race = lostUpdate('quotas', 'balance');
   expect(evaluate(race)?.alias).toBeUndefined();
   expect(evaluate({ ...race, unrouted: race.once })?.alias).toBe('race middleware (quotas)');
+});
+
+it.each([
+  ['/done', true],
+  ['/sold-out', undefined],
+])('if the loser of a race is redirected to %s, and that of a sequence to /sold-out, the doubt is %s', (B, isDoubtful) => {
+  const redirected = (second: string) => outcome({ A: 302, B: 302 }, [], { locations: { A: '/done', B: second } });
+  expect(evaluate({ once: [], twice: redirected('/sold-out'), seen: redirected(B) })?.isDoubtful).toBe(isDoubtful);
 });

@@ -143,6 +143,15 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
   const areServed = [outcome, ...orders].every((each) =>
     BOTH.every((name) => isSuccess(each.statuses[name])),
   );
+  if (areServed && areBothRedirectedAsFirst(race))
+    return doubtful(
+      raceFinding(evidence, race, {
+        id: `race ${subjects[schedule.first].route} (redirect)`,
+        kind: 'race',
+        harm: HARM.minor,
+        describe: ({ locations }) => `the responses redirect to ${locations?.A} and ${locations?.B}`,
+      }),
+    );
   const field =
     areServed && subjects.A.route === subjects.B.route ? findSharedField(outcome, orders) : undefined;
   if (field === undefined) return null;
@@ -158,6 +167,13 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
           .join(' and ')}`,
     }),
   );
+}
+
+/** Whether both requests are redirected like the first in a sequence, where the second always gets another target. */
+function areBothRedirectedAsFirst({ outcome, serial: { AB, BA } }: Race): boolean {
+  const { A: first, B: second } = AB.locations ?? {};
+  const dependsOnOrder = first !== second && BA.locations?.B === first && BA.locations?.A === second;
+  return first !== undefined && dependsOnOrder && BOTH.every((name) => outcome.locations?.[name] === first);
 }
 
 function doubtful(finding: CheckFinding): CheckFinding {

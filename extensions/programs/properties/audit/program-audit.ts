@@ -3,6 +3,7 @@ import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { connectionAudit } from './connection-audit.ts';
 import { effectAudit } from './effect-audit.ts';
+import { faultyCodeAudit } from './faulty-code.ts';
 import { growthAudit } from './growth-audit.ts';
 import { nodeAudit } from './node-obligations.ts';
 import { recordAudit } from './record-audit.ts';
@@ -17,6 +18,7 @@ export function programAudit(run: AuditedRun): Audit {
     responseAudit(run),
     connectionAudit(run),
     effectAudit(run),
+    faultyCodeAudit(run),
     growthAudit(run),
     writeAudit(run),
   ]);
