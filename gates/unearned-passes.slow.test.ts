@@ -101,7 +101,10 @@ const leased = (minutes: number) =>
   );
 
 const failingAfterRestart = (code: string) =>
-  server(`try { if (isRestarted && count === 1) { ${code} } } catch (error) { console.error(error); status = 500; }`, IS_RESTARTED);
+  server(
+    `try { if (isRestarted && count === 1) { ${code} } } catch (error) { console.error(error); status = 500; }`,
+    IS_RESTARTED,
+  );
 
 const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1);`);
 

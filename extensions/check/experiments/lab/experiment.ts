@@ -176,7 +176,9 @@ export class Experiment {
     return {
       statuses: Object.fromEntries(actors.map(({ name, status }) => [name, status])),
       bodies: Object.fromEntries(actors.map(({ name, body }) => [name, body])),
-      locations: Object.fromEntries(actors.flatMap(({ name, location }) => (location === undefined ? [] : [[name, location]]))),
+      locations: Object.fromEntries(
+        actors.flatMap(({ name, location }) => (location === undefined ? [] : [[name, location]])),
+      ),
       startedAt: this.startedAt,
       endedAt: lab.wallTime,
       changes: lab.changes(this.base, this.state),

@@ -54,7 +54,13 @@ function evaluate({
     A: outcome({ A: twice.statuses.A ?? 0 }, once, { calls: own('A') }),
     B: outcome({ B: twice.statuses.A ?? 0 }, once, { calls: own('B') }),
     AB: twice,
-    BA: { ...twice, statuses: swap(twice.statuses), bodies: swap(twice.bodies), locations: swap(twice.locations ?? {}), calls },
+    BA: {
+      ...twice,
+      statuses: swap(twice.statuses),
+      bodies: swap(twice.bodies),
+      locations: swap(twice.locations ?? {}),
+      calls,
+    },
   };
   const roles = new TableRoles(read);
   roles.observe(twice);
@@ -333,7 +339,13 @@ it("names a race in a middleware's writes without its route, so that all routes 
 it.each([
   ['/done', true],
   ['/sold-out', undefined],
-])('if the loser of a race is redirected to %s, and that of a sequence to /sold-out, the doubt is %s', (B, isDoubtful) => {
-  const redirected = (second: string) => outcome({ A: 302, B: 302 }, [], { locations: { A: '/done', B: second } });
-  expect(evaluate({ once: [], twice: redirected('/sold-out'), seen: redirected(B) })?.isDoubtful).toBe(isDoubtful);
-});
+])(
+  'if the loser of a race is redirected to %s, and that of a sequence to /sold-out, the doubt is %s',
+  (B, isDoubtful) => {
+    const redirected = (second: string) =>
+      outcome({ A: 302, B: 302 }, [], { locations: { A: '/done', B: second } });
+    expect(evaluate({ once: [], twice: redirected('/sold-out'), seen: redirected(B) })?.isDoubtful).toBe(
+      isDoubtful,
+    );
+  },
+);

@@ -81,6 +81,7 @@ it.each([
     'Atomics.notify',
   ],
   [`${PACKAGE_ON_DISK}; require('made')`, 'the field exports of made'],
+  ["require('child_process').fork('child.js', { execArgv: ['-r', './app.js'] })", 'the option -r of node'],
   ["require('fs').writeFileSync('/dev/null', '')", '/dev/null'],
 ])('refuses %s', async (code, message) => {
   await expect(logsOfApp(code)).rejects.toThrow(message);
@@ -95,6 +96,7 @@ it.each([
   "require('child_process').spawn('node child.js', { shell: true, detached: true, uid: process.getuid() })",
   "new (require('worker_threads').Worker)('./child.js', { resourceLimits: { maxOldGenerationSizeMb: 64 } })",
   `const cells = new Int32Array(new SharedArrayBuffer(8)); ${notifier(1)}; Atomics.wait(cells, 0, 0, 500)`,
+  "require('child_process').fork('child.js', { execArgv: ['--import', 'tsx', '--max-old-space-size=64'] })",
   "try { require('fs').openSync('/dev/null') } catch {}",
 ])('accepts %s', async (code) => {
   expect(await logsOfApp(`${code}; console.log('done')`)).toEqual(['done']);

@@ -22,6 +22,7 @@ import type { Serialise } from './ipc-channel.ts';
 import { MessagePort } from './message-ports.ts';
 import { startChild } from './start-child.ts';
 import type { ChildSource } from './start-child.ts';
+import { refuseNodeOptions } from './node-options.ts';
 import { USER_ID } from '../process/process-users.ts';
 
 const START_MICROS = 40_000;
@@ -83,6 +84,7 @@ export class ChildProcess extends EventEmitter {
   constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
     super();
     expectOwnUser(options);
+    refuseNodeOptions(execArgv);
     const parent = program();
     const { childProcesses, kernel } = parent;
     childProcesses.processes += 1;

@@ -18,6 +18,7 @@ import { MessageChannel, MessagePort } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { locks, shareLocks } from './locks.ts';
 import { postMessageToThread, registerThread } from './thread-messages.ts';
+import { refuseNodeOptions } from './node-options.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
 /** The values that `node:worker_threads` exposes inside a worker thread. */
@@ -161,6 +162,7 @@ export class Worker extends EventEmitter {
       resource: 'Worker',
     });
     const { argv, env, execArgv = [], workerData, transferList, stdin, stdout, stderr } = options;
+    refuseNodeOptions(execArgv);
     const input = stdin ? createStdinPipe(() => this.#thread) : null;
     const streams = {
       stdin: input?.stdin ?? null,

@@ -23,7 +23,8 @@ export function faultyCodeAudit({ input: { seed } }: AuditedRun): Audit {
       (view) => ({
         ...trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
-          if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < operation.requestedAt) return;
+          if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < operation.requestedAt)
+            return;
           found.set(last.place, {
             id: `the server errors from ${last.place}`,
             isMet: false,
@@ -43,6 +44,7 @@ export function faultyCodeAudit({ input: { seed } }: AuditedRun): Audit {
         },
       }),
     ],
-    results: ({ properties }) => (properties.some(({ id }) => id === NO_SERVER_ERRORS) ? [...found.values()] : []),
+    results: ({ properties }) =>
+      properties.some(({ id }) => id === NO_SERVER_ERRORS) ? [...found.values()] : [],
   };
 }

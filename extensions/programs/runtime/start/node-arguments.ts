@@ -131,6 +131,16 @@ const SIMULATED = [
   '--unhandled-rejections',
 ];
 
+/** Returns the first option of a child process or a thread that would change how it behaves, if any. */
+export function optionWithConsequence(execArgv: readonly string[]): string | undefined {
+  const code = execArgv.findIndex((each) => /^(?:-e|--eval|-p|--print)$/.test(each));
+  const { options } = parseOptions(code < 0 ? execArgv : execArgv.slice(0, code), NODE_OPTIONS_WITH_VALUE);
+  return options.find(
+    ({ name, value }) =>
+      !WITHOUT_CONSEQUENCE.test(name.replaceAll('_', '-')) && !(PRELOADS.includes(name) && isTypeScriptLoader(value)),
+  )?.name;
+}
+
 /**
  * Returns how `node` runs a program with these arguments.
  *

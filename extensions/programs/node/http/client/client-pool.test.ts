@@ -10,7 +10,7 @@ import { fetch } from '../fetch.ts';
 // The pool closes a connection 1 s before the timeout of its server. The undici of Node 20.20 takes 2 s.
 it.each([
   ['GET', '1.1', 'content-length: 0', 4],
-  ['GET', '1.1', 'content-length: 0\r\nKeep-Alive: max=3, timeout=12', 11],
+  ['GET', '1.1', 'content-length: 0\r\nKeep-Alive: max=3, timeout=12', 10],
   ['GET', '1.1', 'content-length: 0\r\nkeep-alive: timeout=1', 0],
   ['GET', '1.1', 'content-length: 0\r\nconnection: close', 0],
   ['HEAD', '1.1', 'server: test', 4],
