@@ -214,11 +214,11 @@ describe('a limit', () => {
   );
 
   it.each([400, 410, 423])(
-    'is only mentioned if the status is %i, which no earlier request need have caused',
+    'is a possible one if the status is %i, which no earlier request need have caused',
     inVirtualTime(async (status) => {
       const report = await checkLimit({ stock: 9, sold: 1, status });
       expect(report.possibleLimits).toEqual([{ route: 'POST /sell', reason: MISSING_TEST }]);
-      expect(checkVerdict(report).outcome).toBe('passed');
+      expect(checkVerdict(report).outcome).toBe('incomplete');
     }),
   );
 

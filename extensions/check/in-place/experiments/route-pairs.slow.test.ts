@@ -19,12 +19,12 @@ const inWorkers =
   };
 
 it(
-  'names two routes that use the same table on separate copies, and passes',
+  'names two routes that use the same table on separate copies, and is incomplete',
   inVirtualTime(async () => {
     const report = await check(inWorkers([VISIT, SELL], [ADD]));
     expect(checkDocument(report)).toMatchObject({ unracedPairs: [PAIR] });
     expect(checkSummary(report, plainPaint, false).join('\n')).toContain(`${ADD} against ${VISIT}: `);
-    expect(checkVerdict(report).outcome).toBe('passed');
+    expect(checkVerdict(report).outcome).toBe('incomplete');
   }),
 );
 

@@ -73,10 +73,10 @@ it.each<[Calls, string[]]>([
     ['outside a pool', 'Redis'],
   ],
 ])(
-  'passes the calls %j, and names those that it does not interrupt',
+  'is incomplete with the calls %j, and names those that it does not interrupt',
   inVirtualTime(async (calls, texts) => {
     const report = await checkCalls(calls);
-    expect(checkVerdict(report).outcome).toBe('passed');
+    expect(checkVerdict(report).outcome).toBe('incomplete');
     expect(checkDocument(report)).toMatchObject({ uninterruptedRoutes: texts.map(naming) });
     expect(checkSummary(report, plainPaint, false).join('\n')).toContain('POST /visits (some faults): ');
   }),

@@ -7,7 +7,7 @@ import { Server } from '../../net/net.ts';
 import type { Socket } from '../../net/socket.ts';
 import { fetch } from '../fetch.ts';
 
-// The pool closes a connection 1 s before the timeout of its server. The undici of Node 20.20 takes 2 s.
+// The pool closes a connection 2 s before the timeout of its server.
 it.each([
   ['GET', '1.1', 'content-length: 0', 4],
   ['GET', '1.1', 'content-length: 0\r\nKeep-Alive: max=3, timeout=12', 10],
