@@ -48,7 +48,11 @@ it.each([
     });
     const result = await servers.check(directory, `node --test --test-concurrency=${workers} *.test.cjs`);
     expect(failedOutput(directory, result)).toBe('');
-    expect(result).toMatchObject({ ids: [], complete: workers === 1, checkedRoutes: ['POST /likes', 'POST /views'] });
+    expect(result).toMatchObject({
+      ids: [],
+      complete: workers === 1,
+      checkedRoutes: ['POST /likes', 'POST /views'],
+    });
     expect(Reflect.get(result, 'unracedPairs')).toEqual(unracedPairs);
     // Each route is raced against itself and interrupted. Any further combination is a pair.
     expect(result.probes.done > 4).toBe(unracedPairs === undefined);

@@ -38,6 +38,19 @@ describe('the fault before an outage', () => {
   });
 });
 
+it.each([
+  [[], 0],
+  [[20], 16],
+])(
+  'an outage between two resets, with further failures at %j, outlasts the first by %i s',
+  (others, seconds) => {
+    const at = (time: number) => ({ name: 'reset db', from: time * SECOND, until: time * SECOND + 1 });
+    const outage = { from: 10 * SECOND, until: 26.1 * SECOND };
+    const { outlastedBy = NaN } = faultBefore(outage, [10, 26].map(at), [10, ...others, 26].map(at)) ?? {};
+    expect(Math.round(outlastedBy / SECOND)).toBe(seconds);
+  },
+);
+
 it('a warning describes the worst of the outages that outlasted their faults by 10 s', () => {
   const outage = (seconds: number) => ({
     from: 0,

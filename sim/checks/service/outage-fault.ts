@@ -19,17 +19,25 @@ const MIN_SLOW_RECOVERY = 10 * SECOND;
 /**
  * Returns the fault that precedes an outage, or undefined if none began before the outage ended. If the
  * outage had periods without an active fault, it is the fault that ended before the longest such period.
- * Otherwise it is the one that began closest to the outage.
+ * Otherwise it is the one that began closest to the outage. A period counts only if one of the `waits` falls into it,
+ * because nothing else shows that the outage went on.
  */
-export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): OutageFault | undefined {
+export function faultBefore(
+  outage: Span,
+  periods: readonly FaultPeriod[],
+  waits: readonly Span[] = [outage],
+): OutageFault | undefined {
   const begun = periods.filter(({ from }) => from < outage.until);
   let outlasted: OutageFault | undefined;
   let lastToEnd: FaultPeriod | undefined;
   for (const next of [...begun, undefined]) {
     if (lastToEnd !== undefined) {
-      const outlastedBy = (next?.from ?? outage.until) - Math.max(lastToEnd.until, outage.from);
+      const [from, until] = [Math.max(lastToEnd.until, outage.from), next?.from ?? outage.until];
+      const outlastedBy = until - from;
+      const isUnseen = (): boolean =>
+        outlastedBy > 2 * LEAD && !waits.some((wait) => wait.until > from + LEAD && wait.from < until - LEAD);
       const isLead = next !== undefined && lastToEnd.until <= outage.from && outlastedBy < LEAD;
-      if (!isLead && outlastedBy > (outlasted?.outlastedBy ?? 0))
+      if (!isLead && outlastedBy > (outlasted?.outlastedBy ?? 0) && !isUnseen())
         outlasted = { name: lastToEnd.name, at: lastToEnd.from, outlastedBy };
     }
     if (next !== undefined && next.until >= (lastToEnd?.until ?? 0)) lastToEnd = next;

@@ -61,7 +61,7 @@ export function outagesOf(
   return outagesIn(waits, end)
     .filter((span) => lengthOf(span) >= MIN_OUTAGE)
     .map((span) => {
-      const fault = faultBefore(span, faults);
+      const fault = faultBefore(span, faults, waits);
       return { from: span.from, length: lengthOf(span), ...(fault && { fault }) };
     });
 }

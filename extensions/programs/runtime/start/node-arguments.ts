@@ -137,7 +137,8 @@ export function optionWithConsequence(execArgv: readonly string[]): string | und
   const { options } = parseOptions(code < 0 ? execArgv : execArgv.slice(0, code), NODE_OPTIONS_WITH_VALUE);
   return options.find(
     ({ name, value }) =>
-      !WITHOUT_CONSEQUENCE.test(name.replaceAll('_', '-')) && !(PRELOADS.includes(name) && isTypeScriptLoader(value)),
+      !WITHOUT_CONSEQUENCE.test(name.replaceAll('_', '-')) &&
+      !(PRELOADS.includes(name) && isTypeScriptLoader(value)),
   )?.name;
 }
 

@@ -50,7 +50,10 @@ it.each([
   ['{ x() } switch (a) { case 1: x() }', '{ ;(0, m.x)() } switch (a) { case 1: ;(0, m.x)() }'],
   ['class A { static { x() } }', 'class A { static { ;(0, m.x)() } }'],
   ['import(a); import (a); import.meta', '$.import(a); $.import (a); $.meta'],
-  ['f(eval ((a)), eval?.(a), eval, eval())', 'f(eval ($.evalCodeWith([["x","m.x"],["new","m.new"]])((a))), (0, $.eval)?.(a), $.eval, eval())'],
+  [
+    'f(eval ((a)), eval?.(a), eval, eval())',
+    'f(eval ($.evalCodeWith([["x","m.x"],["new","m.new"]])((a))), (0, $.eval)?.(a), $.eval, eval())',
+  ],
   [
     'Array.a.b = Array; Own.a = fetch.a = Map = setTimeout.a = 1',
     '$.written(Array).a.b = Array; Own.a = fetch.a = Map = setTimeout.a = 1',
