@@ -8,11 +8,9 @@ import { simulate } from '../../script/simulate.ts';
 const TESTING = join(import.meta.dirname, 'testing');
 
 /** Installs the package without its native addon next to a program that uses it, and returns the program. */
-function installed(): string {
-  const folder = resolve('build/better-sqlite3');
-  const file = join(import.meta.dirname, '../../compatibility/package.json');
-  const { dependencies } = JSON.parse(readFileSync(file, 'utf8')) as { dependencies: Record<string, string> };
-  const name = `better-sqlite3@${dependencies['better-sqlite3']}`;
+function installed(version: string): string {
+  const name = `better-sqlite3@${version}`;
+  const folder = resolve('build', name);
   mkdirSync(folder, { recursive: true });
   for (const file of ['use-better-sqlite3.mjs', 'outcomes.mjs'])
     cpSync(join(TESTING, file), join(folder, file));
@@ -21,8 +19,8 @@ function installed(): string {
 }
 
 // The file holds the same program's results with the native addon of version 12.11.1.
-it('behaves like better-sqlite3 with its native addon', async () => {
-  const file = installed();
+it.each(['12.11.1', '13.2.0'])('behaves like better-sqlite3 %s with its native addon', async (version) => {
+  const file = installed(version);
   let outcomes: unknown;
   await simulate(1, async (world) => {
     await world.start('user', program(file, { state: (module: { outcomes: object }) => module.outcomes }));

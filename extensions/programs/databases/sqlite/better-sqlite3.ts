@@ -25,6 +25,7 @@ type ConstructorArgs = readonly [
   timeout: number,
   logger: ((sql: string) => void) | null,
   content: Buffer | null,
+  descriptor?: number | null,
 ];
 
 /**
@@ -48,8 +49,9 @@ class NativeDatabase {
 
   constructor(
     errorFor: ErrorFor,
-    ...[file, name, memory, readonly, mustExist, timeout, logger, content]: ConstructorArgs
+    ...[file, name, memory, readonly, mustExist, timeout, logger, content, descriptor]: ConstructorArgs
   ) {
+    if (typeof descriptor === 'number') unsupportedFunction('better-sqlite3 on a file descriptor', 'Open the database by its path.')();
     this.logger = logger;
     this.memory = memory;
     this.readonly = readonly;
@@ -67,7 +69,8 @@ class NativeDatabase {
     return this.open && !this.connection.isAutocommit;
   }
 
-  prepare(sql: string, database: object, isPragma: boolean): NativeStatement {
+  prepare(sql: string, database: object, isPragma: boolean, isExplain = false): NativeStatement {
+    if (isExplain) unsupportedFunction('better-sqlite3.explain', 'Prepare a statement that begins with EXPLAIN.')();
     return new NativeStatement(this, sql, database, isPragma);
   }
 
@@ -211,10 +214,13 @@ class NativeBackup extends Backup {
 export function betterSqlite3(): object {
   let ErrorOfPackage: ErrorClass = Error;
   const errorFor: ErrorFor = ({ message, code }) => new ErrorOfPackage(message, nameOfCode(code));
+  const setErrorConstructor = (given: ErrorClass): void => {
+    ErrorOfPackage = given;
+  };
   return {
-    setErrorConstructor(given: ErrorClass) {
-      ErrorOfPackage = given;
-    },
+    setErrorConstructor,
+    // Version 13 calls this instead. Its further arguments only make the native code faster.
+    initialize: setErrorConstructor,
     Database: class Database extends NativeDatabase {
       constructor(...given: ConstructorArgs) {
         super(errorFor, ...given);

@@ -16,6 +16,9 @@ export interface Completed extends Operation {
 export const DENIALS = [401, 403];
 const NOT_FOUND = 404;
 
+/** Stands for the status of a response such as `200 {"ok":false}`. */
+const FAILURE_IN_BODY = Infinity;
+
 /** A limiter throttles only some of the requests that expect it. */
 export const TOO_MANY_REQUESTS = 429;
 
@@ -24,24 +27,25 @@ export const MIN_LASTING = 3;
 
 /**
  * Returns the obligations for the statuses that have replaced the success of one kind of request for good. Each is met if
- * the workload causes that status by itself in any run. `alike` has the responses to that kind, oldest first.
+ * the workload causes that status by itself in any run. `responses` are those to that kind, oldest first.
  */
-export function lastingRefusals(alike: readonly Completed[], seed: unknown): readonly ObligationResult[] {
+export function lastingRefusals(responses: readonly Completed[], seed: unknown): readonly ObligationResult[] {
+  const alike = responses.map((each) => (reportsFailure(each) ? { ...each, status: FAILURE_IN_BODY } : each));
   const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
   statuses.delete(TOO_MANY_REQUESTS);
   return [...statuses].flatMap((status): ObligationResult[] => {
     const isLoss = [...DENIALS, NOT_FOUND].includes(status);
     const cause = isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status);
     if (cause === null) return [];
-    const id = `the status ${status} of ${kindOf(alike[0]?.request)}`;
+    const id = `${status === FAILURE_IN_BODY ? 'the failure in the body' : `the status ${status}`} of ${kindOf(alike[0]?.request)}`;
     if (cause === 'workload') return [{ id, isMet: true, reason: '' }];
-    const damage = isLoss ? 'destroyed a key, a session or data' : 'left a lock or half-written data behind';
+    const damage = isLoss ? 'destroyed a key, a session or data' : 'left a lock, a closed connection or half-written data behind';
     return [
       {
         id,
         isMet: false,
         reason: `because ${id} first came after a fault, and lasted to the end of the run with seed ${String(seed)}`,
-        remedy: `A fault may have ${damage}. If the status is meant, say so with the option isServed.`,
+        remedy: `A fault may have ${damage}. If that response is meant, say so with the option isServed.`,
         property: ANSWERS_IN_THE_END,
         ...(!isLoss && { needsCampaign: true }),
       },
@@ -50,6 +54,12 @@ export function lastingRefusals(alike: readonly Completed[], seed: unknown): rea
 }
 
 type Cause = 'workload' | 'fault' | null;
+
+function reportsFailure({ status = 0, response }: Completed): boolean {
+  const { body, result } = Object(response) as Readonly<Record<string, unknown>>;
+  const { ok, success, error } = Object(body ?? result) as Readonly<Record<string, unknown>>;
+  return status < 400 && (ok === false || success === false || Boolean(error));
+}
 
 function urlOf({ request }: Operation): string | undefined {
   return isFetch(request) ? request.url : undefined;
@@ -86,8 +96,7 @@ function causeOfRefusal(alike: readonly Completed[], status: number): Cause {
     const refusals = group.slice(group.findLastIndex((each) => each.status !== status) + 1);
     const [first, success] = [refusals[0], group.findLast(hasSuccessStatus)];
     if (first === undefined || success === undefined || refusals.length < MIN_LASTING) return [];
-    const followsFault = first.faultsEndAt >= Math.min(success.requestedAt, first.requestedAt);
-    return { length: refusals.length, followsFault };
+    return { length: refusals.length, followsFault: hasFaultBetween(success, first) };
   });
   if (changes.some(({ followsFault }) => !followsFault)) return 'workload';
   // Where requests contend, a short series of refusals can be at the end by chance.
@@ -95,11 +104,16 @@ function causeOfRefusal(alike: readonly Completed[], status: number): Cause {
   return changes.some(({ length }) => length > byChance) ? 'fault' : null;
 }
 
-/** The length of the longest series of a status that another status has ended. */
+function hasFaultBetween(earlier: Completed, later: Completed): boolean {
+  return later.faultsEndAt >= Math.min(earlier.requestedAt, later.requestedAt);
+}
+
+/** The length of the longest series of a status that no fault has begun, and that another status has ended. */
 function longestEnded(group: readonly Completed[], status: number): number {
   let [longest, length] = [0, 0];
-  for (const each of group)
-    if (each.status === status) length += 1;
-    else [longest, length] = [Math.max(longest, length), 0];
+  for (const [at, each] of group.entries())
+    if (each.status !== status) [longest, length] = [Math.max(longest, length), 0];
+    else if (length === 0 && hasFaultBetween(group[at - 1] ?? each, each)) length = -Infinity;
+    else length += 1;
   return longest;
 }

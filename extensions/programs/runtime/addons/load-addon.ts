@@ -31,12 +31,15 @@ export interface AddonNote {
 /** Addons that Lockstep implements itself, by file name. */
 const SIMULATED: ReadonlyMap<string, () => object> = new Map([['better_sqlite3.node', betterSqlite3]]);
 
+/** From version 13 on, better-sqlite3 names its binaries after their platforms. */
+const PREBUILT_SQLITE = /\/better-sqlite3\/prebuilds\/[\w-]+\.node$/;
+
 /** The names of packages that only hold the binary of another one. */
 const PLATFORM_PACKAGE = /[-/](?:linux|linuxmusl|darwin|win32)-(?:x64|arm64)(?:-\w+)?$/;
 
 /** Returns `module.exports` of a native addon, or refuses it. */
 export function loadAddon({ path, realPath, importers }: Addon): unknown {
-  const simulated = SIMULATED.get(posix.basename(path));
+  const simulated = PREBUILT_SQLITE.test(path) ? betterSqlite3 : SIMULATED.get(posix.basename(path));
   if (simulated !== undefined) return simulated();
   const name = expectAllowed(path, importers, loadAddon);
   if (realPath === null) throw refuseAddon(path, 'The file is not part of the project.', loadAddon);
