@@ -30,7 +30,9 @@ const REFUSALS: Record<string, Case> = {
   'a failure in the body that outlasts a fault, unlike one that ends': {
     wrong: killedAt('3'),
     files: { 'app.mjs': server('if (isRestarted) return response.end(\'{"ok":false}\')', IS_RESTARTED) },
-    rightFiles: { 'app.mjs': server('if (isRestarted && count < 9) return response.end(\'{"ok":false}\')', IS_RESTARTED) },
+    rightFiles: {
+      'app.mjs': server('if (isRestarted && count < 9) return response.end(\'{"ok":false}\')', IS_RESTARTED),
+    },
     says: 'the failure in the body of GET http://app/ first came after a fault',
   },
   'a refusal that begins with a fault, unless it is declared': {

@@ -51,7 +51,8 @@ class NativeDatabase {
     errorFor: ErrorFor,
     ...[file, name, memory, readonly, mustExist, timeout, logger, content, descriptor]: ConstructorArgs
   ) {
-    if (typeof descriptor === 'number') unsupportedFunction('better-sqlite3 on a file descriptor', 'Open the database by its path.')();
+    if (typeof descriptor === 'number')
+      unsupportedFunction('better-sqlite3 on a file descriptor', 'Open the database by its path.')();
     this.logger = logger;
     this.memory = memory;
     this.readonly = readonly;
@@ -70,7 +71,8 @@ class NativeDatabase {
   }
 
   prepare(sql: string, database: object, isPragma: boolean, isExplain = false): NativeStatement {
-    if (isExplain) unsupportedFunction('better-sqlite3.explain', 'Prepare a statement that begins with EXPLAIN.')();
+    if (isExplain)
+      unsupportedFunction('better-sqlite3.explain', 'Prepare a statement that begins with EXPLAIN.')();
     return new NativeStatement(this, sql, database, isPragma);
   }
 

@@ -39,7 +39,9 @@ export function lastingRefusals(responses: readonly Completed[], seed: unknown):
     if (cause === null) return [];
     const id = `${status === FAILURE_IN_BODY ? 'the failure in the body' : `the status ${status}`} of ${kindOf(alike[0]?.request)}`;
     if (cause === 'workload') return [{ id, isMet: true, reason: '' }];
-    const damage = isLoss ? 'destroyed a key, a session or data' : 'left a lock, a closed connection or half-written data behind';
+    const damage = isLoss
+      ? 'destroyed a key, a session or data'
+      : 'left a lock, a closed connection or half-written data behind';
     return [
       {
         id,
