@@ -18,6 +18,9 @@ export class Reachability {
   private readonly heldUntil: Micros[][];
   /** The same for a message that waits for its receiver, while that is paused. */
   private readonly queuedUntil: Micros[][];
+  /** By node: the start of its current outage, and the last true time at which it could not measure time. */
+  private readonly stalls = new Map<number, Stall & { isDown: boolean }>();
+  private readonly blindUntil: Micros[] = [];
 
   constructor(world: Observation) {
     this.world = world;
@@ -30,6 +33,7 @@ export class Reachability {
   /** Reads all links. */
   refresh(): void {
     const { world, openUntil } = this;
+    for (const node of world.controllers) this.readStall(node);
     for (const [from, links] of openUntil.entries())
       for (const [to, until] of links.entries())
         links[to] = this.isOpen(from, to) ? Infinity : Math.min(until, world.now);
@@ -89,9 +93,22 @@ export class Reachability {
   /** Returns whether a peer's silence may be too short for a node to know of an outage. */
   private awaits(node: number, peer: number): boolean {
     const { world } = this;
-    if (!runs(world, node)) return true;
-    const since = Math.max(world.heartbeatAt(node, peer), world.connection(node, node).since);
+    const since = Math.max(world.heartbeatAt(node, peer), this.blindUntil[node] ?? 0);
     return world.now - since <= MAX_SILENCE;
+  }
+
+  /** A node cannot measure a silence while it is down, or while its clock stands still. A mere pause is no obstacle. */
+  private readStall(node: number): void {
+    const { world, stalls } = this;
+    const isDown = world.responses(node) === undefined;
+    const stall = stalls.get(node);
+    if (stall === undefined) {
+      if (!runs(world, node)) stalls.set(node, { at: world.now, clock: world.clock(node), isDown });
+      return;
+    }
+    stall.isDown ||= isDown;
+    if (stall.isDown || clockLossOf(world, node, stall) > 0) this.blindUntil[node] = world.now;
+    if (runs(world, node)) stalls.delete(node);
   }
 
   private isOpenNow(from: number, to: number): boolean {
@@ -111,6 +128,18 @@ export class Reachability {
     const isOneCluster = cluster !== undefined && cluster === world.disk(to)?.cluster;
     return isOneCluster && runs(world, from) && runs(world, to) && world.link(from, to) !== 'broken';
   }
+}
+
+/** The true and local times at which a node has stopped running. */
+export interface Stall {
+  readonly at: Micros;
+  readonly clock: Micros;
+}
+
+/** Returns the time for which a node's clock has stood still since it stalled. Drift loses far less than a quarter. */
+export function clockLossOf(world: Observation, node: number, { at, clock }: Stall): Micros {
+  const lost = world.now - at - (world.clock(node) - clock);
+  return lost > (world.now - at) / 4 ? lost : 0;
 }
 
 /** Returns whether a node is up and not paused. */

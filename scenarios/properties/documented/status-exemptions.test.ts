@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   MS,
   SECOND,
@@ -9,6 +9,7 @@ import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import { controller } from '../../../core/controller/index.ts';
 import { standFor } from '../../nodes/releases/own-version.ts';
 import { release } from '../../nodes/releases/release.ts';
+import { Observer } from '../observer/observer.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { BUSY, EARLIER_RULE, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
 
@@ -61,6 +62,29 @@ testExcuse(EARLIER_RULE, {
   alone: () => stopsBesideEarlierVersion(0),
   withBug: () => stopsBesideEarlierVersion(1),
 });
+
+it.each([
+  [4 * SECOND - 1, null],
+  [4 * SECOND, 'converges-in-3s'],
+])(
+  "an earlier version's lead ends 1 s after a stop, and a follower lists that after %i µs",
+  (after, violation) => {
+    const isLax = vi.spyOn(Observer.prototype, 'isLax').mockImplementation((node) => node === 0);
+    onTestFinished(() => isLax.mockRestore());
+    const fixture = listingControllers()
+      .makeLeader(0)
+      .passAsLeader(0, 4 * SECOND);
+    fixture.stop(2).passAsLeader(0, SECOND).stop(0).setOnline(1, 0, false);
+    expect(
+      outcomeOf(
+        fixture
+          .pass(after - SECOND)
+          .setOnline(1, 2, false)
+          .pass(SECOND),
+      ).violation,
+    ).toBe(violation);
+  },
+);
 
 const CUT = { cut: true, latency: [50_000, 200_000] } as const;
 
@@ -189,7 +213,7 @@ it.each([
 ])(
   'an echo that waits for a paused controller counts from that pause, with the list right after %i µs',
   (after, violation) => {
-    const fixture = listingControllers().pass(4 * SECOND);
+    const fixture = afterHeartbeat();
     const pause = (node: number, paused: boolean) => {
       fixture.world.node(node).paused = paused;
       return fixture.conditions();
@@ -232,6 +256,24 @@ it.each([
     expect(outcomeOf(fixture).violation).toBe(violation);
   },
 );
+
+it("the observer's own brief pause does not make a long silence short", () => {
+  const fixture = afterHeartbeat();
+  const pause = (node: number, paused: boolean) => {
+    fixture.world.node(node).paused = paused;
+    return fixture.conditions();
+  };
+  pause(2, true)
+    .setOnline(0, 2, false)
+    .setOnline(1, 2, false)
+    .pass(9 * SECOND);
+  for (const node of [0, 1]) fixture.world.setOneWay(node, 2, { ...fixture.world.link(node, 2), cut: true });
+  fixture.conditions().pass(500 * MS);
+  pause(0, true).pass(100 * MS);
+  pause(0, false).pass(400 * MS);
+  pause(2, false).setOnline(2, 0, false).setOnline(2, 1, false).setOnline(0, 2, true).pass(SECOND);
+  expect(outcomeOf(fixture.setOnline(0, 2, false).pass(3 * SECOND)).violation).toBe('converges-in-3s');
+});
 
 /** ctrl3 stops, and 2 s later the leader ctrl2 is suspended for 100 ms. */
 function stopsBeforeSuspension(listedAfter: number, isLeaderHeard: boolean) {

@@ -1,7 +1,8 @@
 import { defineExcuse } from '../../../sim/index.ts';
 import type { Excuse, Micros } from '../../../sim/index.ts';
 import type { Observation } from './observation.ts';
-import { runs } from './reachability.ts';
+import { clockLossOf, runs } from './reachability.ts';
+import type { Stall } from './reachability.ts';
 import type { StatusRow, StatusRows } from './status-rows.ts';
 
 /** Exemption a of converges-in-3s. */
@@ -38,7 +39,7 @@ export class Postponements {
   /** By both nodes: the true time until which their links were last held up. */
   private readonly heldUntil: Micros[][];
   /** By node: the true and local times at which it last stopped running, until it runs again. */
-  private readonly stalls = new Map<number, { readonly at: Micros; readonly clock: Micros }>();
+  private readonly stalls = new Map<number, Stall>();
   /** Each time that a node has woken up with a clock that had stood still, and the time that the clock has lost. */
   private readonly wakings: { readonly node: number; readonly at: Micros; readonly lost: Micros }[] = [];
 
@@ -57,15 +58,16 @@ export class Postponements {
   of(row: StatusRow): readonly Postponement[] {
     const { world } = this;
     const leaders = this.leadersOf(row);
-    const isLax = world.isLax(row.observer) || leaders.some((node) => this.laxLeaders.has(node));
+    const lax = [...leaders].flatMap(([node, until]) => (this.laxLeaders.has(node) ? [until] : []));
+    if (world.isLax(row.observer)) lax.push(world.now);
     return [
-      ...this.postponements(row, leaders),
-      ...(isLax ? [{ excuse: EARLIER_RULE, until: world.now }] : []),
+      ...this.postponements(row, [...leaders.keys()]),
+      ...lax.map((until) => ({ excuse: EARLIER_RULE, until: Math.min(until, world.now) })),
     ];
   }
 
-  /** Returns the recent leaders whose statuses can still count in a row. */
-  private leadersOf({ observer, subject }: StatusRow): readonly number[] {
+  /** Returns the recent leaders whose statuses can still count in a row, each with the time of its last word. */
+  private leadersOf({ observer, subject }: StatusRow): ReadonlyMap<number, Micros> {
     const { world } = this;
     const { reachability } = this.rows;
     const slowOf = (leader: number): Micros =>
@@ -73,12 +75,11 @@ export class Postponements {
     const wokeAt = this.wakings.findLast(({ node }) => node === observer)?.at ?? 0;
     const heardUntil = (leader: number): Micros =>
       Math.max(reachability.provableUntil(observer, leader), world.extendedUntil(observer, leader), wokeAt);
-    return [...this.ledUntil]
-      .filter(([node, until]) => {
-        const countsUntil = Math.min(Math.max(until, slowOf(node)), heardUntil(node)) + MAX_VIEW_AGE;
-        return node !== observer && world.now <= countsUntil;
-      })
-      .map(([node]) => node);
+    return new Map(
+      [...this.ledUntil]
+        .map(([node, until]) => [node, Math.min(Math.max(until, slowOf(node)), heardUntil(node))] as const)
+        .filter(([node, until]) => node !== observer && world.now <= until + MAX_VIEW_AGE),
+    );
   }
 
   private postponements(
@@ -144,9 +145,8 @@ export class Postponements {
       if (stall === undefined) stalls.set(node, { at: world.now, clock: world.clock(node) });
     } else if (stall !== undefined) {
       stalls.delete(node);
-      // Drift loses far less than a quarter of the time.
-      const lost = world.now - stall.at - (world.clock(node) - stall.clock);
-      if (lost > (world.now - stall.at) / 4) this.wakings.push({ node, at: world.now, lost });
+      const lost = clockLossOf(world, node, stall);
+      if (lost > 0) this.wakings.push({ node, at: world.now, lost });
     }
   }
 }
