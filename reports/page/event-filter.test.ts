@@ -20,7 +20,7 @@ it.each([
   [{ kind: 'timer' }, [1, 2]],
   [{ message: 'vote' }, [3]],
   [{ node: 'ann', message: 'vote' }, []],
-  [{ from: '2', to: '1:01' }, [2, 3]],
+  [{ from: '2s', to: '1:01' }, [2, 3]],
   [{ from: '1:02.5' }, [4]],
   [{ words: 'heal' }, [2]],
   [{ words: 'HEA' }, [1, 2]],

@@ -57,7 +57,7 @@ export function filteredEvents(run: DecodedRun, filter: EventFilter): Int32Array
 
 /** Reads seconds, or minutes and seconds as the page prints them, such as `1:02.5`. */
 function microsOf(text: string, otherwise: number): number {
-  const seconds = text.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  const seconds = text.split(':').reduce((sum, part) => 60 * sum + Number.parseFloat(part), 0);
   return text.trim() === '' ? otherwise : Math.round(seconds * 1e6);
 }
 

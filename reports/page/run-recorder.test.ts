@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { inject, timer, traceOf } from '../testing/trace-events.ts';
+import { briefAt, valueAt } from './decoded-state.ts';
+import { decodeRecorded } from './page-file.ts';
 import { RunRecorder } from './run-recorder.ts';
+import { PASSED, deliver, record } from './testing/scripted-run.ts';
 
 it('marks the notes that the system selects, in the lane of the node that logged them', () => {
   const recorder = new RunRecorder({
@@ -41,4 +44,12 @@ it('records the faults of a trace with their durations, and no states without a 
     nodes: ['a', 'b'].map((name) => ({ name, isMember: true })),
     statesUntil: 0,
   });
+});
+
+it('keeps the bytes of a text in a state or a message where a mask finds them', () => {
+  const token = [...Buffer.from('correct horse')];
+  const event = { ...deliver(1, 'ann', 'bob', 'x', { states: { bob: { token } } }), message: { token } };
+  const run = decodeRecorded(PASSED, record([event]), (json) => json.replaceAll(token.join(), 'hidden'));
+  const fields = [run.fieldsOf(1), valueAt(run.states[1], ['state'])];
+  expect(fields.map((each) => each && briefAt(each, 1))).toEqual(['{token: [hidden]}', '{token: [hidden]}']);
 });

@@ -15,6 +15,9 @@ const MAX_ITEMS = 1_000;
 /** The maximum length of a recorded string. */
 const MAX_TEXT_LENGTH = 400;
 
+/** The length of the shortest list of bytes in which secrets are found. */
+const MIN_TEXT_BYTES = 6;
+
 /** The bound below which differences between integers stay exact. Larger numbers are recorded as text. */
 const MAX_INTEGER = 2 ** 50;
 
@@ -125,6 +128,11 @@ export class StateHistory {
     const isSame = branch.last === value;
     const items = listOf(value);
     if (isSame && (items === null || items.length === branch.length)) return;
+    // Only texts are searched for secrets.
+    if (items !== null && mayHoldText(items)) {
+      this.putPlain(branch, event, `[${Array.from(items).slice(0, MAX_TEXT_LENGTH).join()}]`);
+      return;
+    }
     const shape = items === null ? OBJECT : LIST;
     if (branch.shape !== shape) {
       this.endChildren(branch, event);
@@ -194,6 +202,16 @@ function listOf(value: object): ArrayLike<unknown> | null {
   if (Array.isArray(value)) return value as readonly unknown[];
   if (value instanceof Set) return [...(value as ReadonlySet<unknown>)];
   return ArrayBuffer.isView(value) && !(value instanceof DataView) ? (value as Uint8Array) : null;
+}
+
+/** Whether a list has enough bytes of characters in a row to hold a secret. */
+function mayHoldText(items: ArrayLike<unknown>): boolean {
+  for (let [i, run] = [0, 0]; i < Math.min(items.length, MAX_ITEMS); i += 1) {
+    const item = items[i];
+    run = typeof item === 'number' && item >= 32 && item <= 255 ? run + 1 : 0;
+    if (run >= MIN_TEXT_BYTES) return true;
+  }
+  return false;
 }
 
 function fieldsOf(value: ReadonlyMap<unknown, unknown>): Readonly<Record<string, unknown>> {

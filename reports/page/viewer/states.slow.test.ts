@@ -20,7 +20,7 @@ describe('the state tree', () => {
     tick(1, 'ann', { states: { ann: first, bob: 5 } }),
     tick(2, 'ann', { states: { ann: second } }),
     tick(3, 'ann', { states: { ann: { ...second, name: 'x' } } }),
-    tick(4, 'bob', { states: { bob: upTo(52) } }),
+    tick(4, 'bob', { states: { bob: upTo(52).map((index) => -index) } }),
   ]);
 
   it('shows raw states, and expands what has changed or the user opens', async () => {
@@ -49,9 +49,9 @@ describe('the state tree', () => {
     const page = await openRun(PASSED, recorded);
     expect(page.texts('.states .tree li')).toEqual([
       '2 earlier ones',
-      ...upTo(50).map((index) => `${index + 2} ${index + 2}`),
+      ...upTo(50).map((index) => `${index + 2} ${-index - 2}`),
     ]);
-    expect(page.texts('.nodes .changed')).toEqual(['[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, …']);
+    expect(page.texts('.nodes .changed')).toEqual(['[0, -1, -2, -3, -4, -5, -6, -7, -8, -9,…']);
   });
 
   it.each([
