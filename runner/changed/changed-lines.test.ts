@@ -11,7 +11,17 @@ const diffOf = (file: string, hunks: { start: number; removed: string[]; added: 
     .join('')}`;
 
 it('finds each added line of code, even one that looks like a part of a diff', () => {
-  const code = fc.constantFrom('a();', '++ b', '-- c', '@@ -1 +9 @@', 'diff --git x y', 'd();\r', '*e = 1');
+  const code = fc.constantFrom(
+    'a();',
+    '++ b',
+    '-- c',
+    '@@ -1 +9 @@',
+    'diff --git x y',
+    'd();\r',
+    '*e = 1',
+    '/* a */ f();',
+    ' */ g();',
+  );
   const row = fc.oneof(
     code,
     fc.constantFrom('', '  // note', ' * note', '/** note */', '\r').map((text) => ({ text })),
@@ -46,4 +56,9 @@ it.each([
   [['// note'], undefined],
 ])('counts the deletion of %j as the lines %j', (removed, lines) => {
   expect(linesOfDiff(diffOf('a.ts', [{ start: 7, removed, added: [] }])).get('a.ts')).toEqual(lines);
+});
+
+it('counts a deleted file', () => {
+  const diff = diffOf('a.ts', [{ start: 0, removed: ['a();'], added: [] }]);
+  expect([...linesOfDiff(diff.replace('+++ a.ts', '+++ /dev/null'))]).toEqual([['a.ts', [1]]]);
 });

@@ -31,7 +31,7 @@ const DIFF = [
   '--find-renames',
 ];
 
-const BLANK_OR_COMMENT = /^\s*(?:\/\/|\/\*|\*(?:\s|\/|$)|$)/;
+const BLANK_OR_COMMENT = /^\s*(?:\/\/|(?:\/\*|\*(?=\s|\/|$))(?!.*\*\/\s*\S)(?!\/\s*\S)|$)/;
 
 /**
  * Returns the source lines of the working tree that differ from `ref`. Without one, that is the uncommitted work, or else
@@ -72,7 +72,8 @@ export function linesOfDiff(diff: string): ReadonlyMap<string, readonly number[]
   const files = new Map<string, number[]>();
   for (const part of diff.split(/^diff --git .*\n/m)) {
     const [header = '', ...hunks] = part.split(/^@@ -\S+ \+/m);
-    const [, file = '/dev/null'] = /^\+\+\+ (.*?)\t?$/m.exec(header) ?? [];
+    // A deleted file has only its old name.
+    const [, file] = [...header.matchAll(/^(?:---|\+\+\+) (?!\/dev\/null$)(.*?)\t?$/gm)].at(-1) ?? [];
     const lines = hunks.flatMap((hunk) => {
       const [first, ...rows] = hunk.split('\n');
       const start = Number.parseInt(first ?? '');
@@ -81,7 +82,7 @@ export function linesOfDiff(diff: string): ReadonlyMap<string, readonly number[]
       const added = codeIn('+').map((line) => start + line - 1);
       return added.length === 0 && codeIn('-').length > 0 ? [Math.max(start, 1)] : added;
     });
-    if (file !== '/dev/null' && lines.length > 0) files.set(file, lines);
+    if (file !== undefined && lines.length > 0) files.set(file, lines);
   }
   return files;
 }

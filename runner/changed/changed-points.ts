@@ -22,6 +22,20 @@ export function changedPoints(
   return changed;
 }
 
+/** Whether all changed lines, apart from tests, are known to lie within functions. Any other can affect each run. */
+export function isWithinFunctions(
+  points: readonly CodePoint[],
+  { lines }: Change,
+  directory: string,
+): boolean {
+  const root = realpathSync(directory);
+  return [...lines].every(([changedFile, own]) => {
+    if (/[._]test\.\w+$/.test(changedFile)) return true;
+    const spans = points.filter(({ file, path = file }) => resolve(root, path) === changedFile);
+    return own.every((each) => spans.some(({ line, lastLine = 0 }) => each >= line && each <= lastLine));
+  });
+}
+
 /** A point of a program has no known end, so it stands for the lines up to the next one. */
 function lineBeforeNext(points: readonly CodePoint[], { file, line }: CodePoint): number {
   return points.reduce(

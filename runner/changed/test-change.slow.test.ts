@@ -71,6 +71,13 @@ it('leaves out the runs that have not reached the changed function before', asyn
   expect(JSON.parse(project.stdout)).toMatchObject({ runs: { stored: 1, seeds: 0, omitted: 3, unfit: 0 } });
 });
 
+it('leaves out no run if a line outside all functions has changed too', async () => {
+  project.write({ 'counter.ts': `export const LIMIT = 1;\n${counter({ reset: 'count - count' })}` });
+  await changed();
+  await changed('--json');
+  expect(JSON.parse(project.stdout)).toMatchObject({ runs: { omitted: 0 } });
+});
+
 it('tests the last commit if nothing is uncommitted', async () => {
   project.write({ 'counter.ts': counter({ reset: '-1' }) });
   project.release('second');

@@ -17,7 +17,7 @@ import { ALL_PROPERTIES } from '../system/checked-properties.ts';
 import { candidateRuns } from './candidate-runs.ts';
 import type { CandidateRun } from './candidate-runs.ts';
 import { changeSince } from './changed-lines.ts';
-import { changedPoints, functionKey, pointKeys } from './changed-points.ts';
+import { changedPoints, functionKey, isWithinFunctions, pointKeys } from './changed-points.ts';
 import { ReachMap } from './reach-map.ts';
 
 /** A run that has failed, with the options that repeat it. */
@@ -58,6 +58,7 @@ export async function testChange(
   const functions = new Set(
     points.flatMap((point, index) => (changed.has(index) ? [functionKey(points, point)] : [])),
   );
+  const isLocal = changed.size > 0 && isWithinFunctions(points, change, host.directory);
   const map = new ReachMap(request.scenario, host);
   const candidates =
     change.lines.size === 0 ? [] : candidateRuns(request, backend, backend === builtIn, host.directory);
@@ -90,8 +91,7 @@ export async function testChange(
   const meter = host.progress.work({ total: candidates.length, forMs: null, what: 'runs', atMost: true });
   try {
     for (const [done, candidate] of [...reaching, ...others].entries()) {
-      // A change outside all functions, such as that of a constant, can affect any run.
-      if (done >= reaching.length && changed.size > 0 && missed().length === 0) break;
+      if (done >= reaching.length && isLocal && missed().length === 0) break;
       meter.update({ done, failures: 0, elapsedMs: host.clock() - start });
       const opened = await open(candidate);
       if (opened === null) {
