@@ -60,12 +60,11 @@ describe('check-history says whether a history is linearizable', () => {
     { process: 1, type: 'ok', f: 'read', key: 'a', value },
   ];
 
-  it('names a failed write that would explain a read, in place of another initial value', async () => {
+  it('names a failed write that would explain a read', async () => {
     expect(
       await check([...failedWrite(5, 'a'), ...failedWrite(6, 'a'), ...read(5)], '--model', 'register'),
     ).toBe(1);
     expect(sandbox.stdout).toContain('The write 5 of process 0 (lines 1 and 2) has failed');
-    expect(sandbox.stdout).not.toContain('--initial');
   });
 
   it.each([

@@ -125,11 +125,8 @@ export async function checkHistory(
         ...(show.quiet || window === undefined
           ? []
           : [...windowReport(shownOperations, { ...window, initial: reader.initial }, file, paint), '']),
-        ...(show.quiet
-          ? []
-          : failedWrite
-            ? failedWriteReport(failedWrite)
-            : initialValueHint(request, other, ofWindow)),
+        ...(show.quiet || failedWrite === undefined ? [] : failedWriteReport(failedWrite)),
+        ...(show.quiet ? [] : initialValueHint(request, other, ofWindow)),
         `${paint.red('NOT LINEARIZABLE')}  ${about}`,
       ]);
   }

@@ -9,6 +9,9 @@ import { responseKind } from './responses.ts';
 import { halfOpenConnections } from './running-nodes.ts';
 import { waitsIn } from './waits.ts';
 
+/** The time within which a server may refuse requests because it is still starting. */
+const MAX_START: Micros = 10_000_000;
+
 /**
  * Counts the workload requests that got no response although they were sent before the first fault or after
  * the last. A service that a fault has broken permanently may violate no property, but is no longer being
@@ -78,7 +81,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             cause ??= waitsIn(view)[0];
             const target = formatTarget(request.body) ?? '';
             const refused = early.get(server) ?? [];
-            if (kind !== 'ECONNREFUSED' || refused === 'started') count(target);
+            if (kind !== 'ECONNREFUSED' || refused === 'started' || request.at > MAX_START) count(target);
             else {
               refused.push(target);
               early.set(server, refused);

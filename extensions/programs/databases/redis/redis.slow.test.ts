@@ -213,7 +213,7 @@ it('rejects state commands that write, or that the server does not understand', 
 });
 
 it.each([
-  [false, [{ kind: 'memory-lost', keys: 1 }]],
+  [false, [{ kind: 'memory-lost', changes: 1 }]],
   ['always', []],
 ] as const)('says what a crash has erased if appendOnly is %s', async (appendOnly, losses) => {
   const client = programWith(`import net from 'node:net';

@@ -116,10 +116,10 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
           return nodes.start();
         }
         const before = running.get(program.name);
-        if (appendOnly === false && before?.hasSaved === false && before.observer.keyCount > 0)
+        if (appendOnly === false && before?.hasSaved === false && before.observer.unsavedChanges > 0)
           program.kernel.note({
             kind: 'memory-lost',
-            keys: before.observer.keyCount,
+            changes: before.observer.unsavedChanges,
           } satisfies MemoryLostNote);
         program.release = () => {
           running.get(program.name)?.end();

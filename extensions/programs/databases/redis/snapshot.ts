@@ -27,6 +27,6 @@ export function writeSnapshot({ files }: RunningProgram, data: Buffer): void {
 /** A trace note: a server without an append-only file starts after it has ended without saving. */
 export interface MemoryLostNote {
   readonly kind: 'memory-lost';
-  /** The number of keys that it had. */
-  readonly keys: number;
+  /** The number of changes that it had not saved. */
+  readonly changes: number;
 }

@@ -13,10 +13,10 @@ export interface ObservedServer {
 }
 
 /**
- * The commands sent along with the state commands, to learn whether clients have timeouts and whether keys
- * expire.
+ * The commands sent along with the state commands, to learn whether clients have timeouts, whether keys
+ * expire, and what a crash would lose.
  */
-const INFO_COMMANDS = ['INFO clients', 'INFO keyspace'];
+const INFO_COMMANDS = ['INFO clients', 'INFO keyspace', 'INFO persistence'];
 const HAS_TIMERS = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
 
 /**
@@ -28,8 +28,8 @@ export class StateObserver {
   observedState: unknown = undefined;
   /** Whether the server has pending timers: keys that expire, or clients with timeouts. */
   hasTimers = false;
-  /** The number of keys in all databases. */
-  keyCount = 0;
+  /** The number of changes since the server has loaded or saved a snapshot. */
+  unsavedChanges = 0;
   private readonly server: ObservedServer;
   private readonly state: readonly (readonly [name: string, command: string])[];
   private readonly request: Buffer;
@@ -85,7 +85,7 @@ export class StateObserver {
     const state = replies.splice(replies.length - this.state.length);
     const info = replies.map(textIn).join('\n');
     this.hasTimers = HAS_TIMERS.test(info);
-    this.keyCount = [...info.matchAll(/:keys=(\d+)/g)].reduce((sum, [, keys]) => sum + Number(keys), 0);
+    this.unsavedChanges = Number(/^rdb_changes_since_last_save:(\d+)/m.exec(info)?.[1] ?? 0);
     this.observedState = Object.fromEntries(
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;

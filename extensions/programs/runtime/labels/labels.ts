@@ -154,7 +154,7 @@ export const programLabels: ReportFormatters = {
       case 'lost':
         return formatLoss(typedNote);
       case 'memory-lost':
-        return `has lost its memory with ${typedNote.keys === 1 ? '1 key' : `${typedNote.keys} keys`}, as appendOnly is off`;
+        return `has lost ${typedNote.changes === 1 ? '1 change' : `${typedNote.changes} changes`} of its keys, as appendOnly is off`;
       case 'always':
       case 'sometimes':
         return `finds that ${quote(typedNote.sentence)}${typedNote.holds ? '' : ' is false'}`;
