@@ -82,7 +82,7 @@ export class FlowRecorder {
 export function flowOfRequests(requests: Readonly<Record<string, readonly unknown[]>>): Flow {
   return async (send) => {
     const clients = new Map<string, EarlierResponses>();
-    for (const name of Object.keys(requests)) clients.set(name, new EarlierResponses(clients));
+    for (const name of Object.keys(requests)) clients.set(name, new EarlierResponses(clients, name));
     const waiting = [...clients].flatMap(([name, earlier]) =>
       (requests[name] ?? []).filter(isFetch).map((planned) => ({ planned, earlier })),
     );

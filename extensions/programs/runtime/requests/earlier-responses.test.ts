@@ -28,6 +28,18 @@ describe('a request that needs a field of an earlier response', () => {
     return world.view;
   };
 
+  it('gets a new value for {unique} in each request of each node, which {lastUnique} repeats', async () => {
+    const fresh = { url: `${URL}/{unique}`, json: { key: '{unique}' } };
+    const view = await sendRequests(
+      [fresh, fresh, { url: `${URL}/{lastUnique}` }],
+      [{ url: `${URL}/{lastUnique}` }, fresh],
+    );
+    expect([view.state(1), view.state(2)]).toMatchObject([
+      { answer: { body: { url: '/ann-2' } } },
+      { answer: { body: { url: '/bob-1', body: '{"key":"bob-1"}', served: 4 } } },
+    ]);
+  });
+
   it("is sent with the field's latest value", async () => {
     const view = await sendRequests([
       { url: `${URL}/new` },
