@@ -89,7 +89,7 @@ const INCOMPLETE: Record<string, Case> = {
   },
   'last responses that isServed rejects': {
     wrong: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status === 200`,
-    right: `...service, ${KILL}, properties: [answersInTheEnd()]`,
+    right: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status < 500`,
     files: { 'app.mjs': forgetful(409) },
     says: 'not served according to isServed',
   },

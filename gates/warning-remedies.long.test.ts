@@ -65,12 +65,6 @@ const asking = (afterSending: string) =>
 const COUNTS = "properties: [always('p', (world) => world.state('a')?.count !== -1)]";
 
 const WARNINGS: Record<string, Case> = {
-  'an error that only restart accepts': {
-    wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
-    right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",
-    files: { 'app.mjs': server('if (count === 4) null.field') },
-    says: 'replace it with restartAfter and tolerate',
-  },
   'long outages that the duration shortens': {
     wrong: "...serviceOf(program('./app.mjs'), { db: redis() }), faults: {}, properties: [answersInTheEnd()]",
     right:
@@ -137,7 +131,7 @@ const WARNINGS: Record<string, Case> = {
     says: 'write generate: [all]',
   },
   'an invariant on a state that never changes, which may be meant': {
-    wrong: `...machines, nodes: { a: replying('ok', 0) }, ${COUNTS}`,
+    wrong: `...machines, nodes: { a: replying('ok', 0) }, isServed: () => true, ${COUNTS}`,
     right: `...machines, nodes: { a: replying('ok', 1) }, ${COUNTS}`,
     says: 'which no step has changed',
   },

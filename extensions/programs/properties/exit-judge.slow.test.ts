@@ -44,6 +44,7 @@ it.each<[string, string, ProgramOptions, string | undefined]>([
   ],
   ['faulty code with a declared word in a name', 'null.connection', { tolerate: [/connect/] }, NULL_READ],
   ['faulty code that is declared', 'null.connection', { tolerate: ["reading 'connection'"] }, undefined],
+  ['faulty code whose whole name is declared', 'null.connection', { tolerate: ['connection'] }, undefined],
   ['faulty code in a program that merely restarts', 'null.connection', { restart: '1s' }, NULL_READ],
   [
     'a handler after an earlier declared line',

@@ -25,7 +25,7 @@ export function isTolerated(error: unknown, patterns: ToleratedErrors): boolean 
 /** Matches the names of variables and properties in V8's messages. */
 const NAMES_IN_CODE = /'[^']*'|\S+(?= is not )/g;
 
-/** A word such as `connect` does not declare faulty code that merely uses a variable or a function of that name. */
+/** A word such as `connect` does not declare faulty code that merely has it in a name, unless the pattern is that whole name. */
 function matches(text: string, pattern: string | RegExp): boolean {
   if (typeof pattern === 'string' && /^exit code \d+$/.test(pattern))
     return new RegExp(`${pattern}\\b`).test(text);
@@ -38,7 +38,15 @@ function matches(text: string, pattern: string | RegExp): boolean {
       : new RegExp(pattern).exec(text)?.[0];
   if (found === undefined) return false;
   const [message = ''] = text.split('\n', 1);
-  return !isEngineError(message) || /\s/.test(found) || message.replace(NAMES_IN_CODE, '').includes(found);
+  const isWholeName =
+    found === (typeof pattern === 'string' ? pattern : pattern.source) &&
+    message.split(/[\s']/).includes(found);
+  return (
+    !isEngineError(message) ||
+    isWholeName ||
+    /\s/.test(found) ||
+    message.replace(NAMES_IN_CODE, '').includes(found)
+  );
 }
 
 function textsOf(error: unknown, depth: number): readonly string[] {
