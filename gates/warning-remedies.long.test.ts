@@ -65,6 +65,12 @@ const asking = (afterSending: string) =>
 const COUNTS = "properties: [always('p', (world) => world.state('a')?.count !== -1)]";
 
 const WARNINGS: Record<string, Case> = {
+  'an error that only restart accepts': {
+    wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
+    right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['tired'] }))",
+    files: { 'app.mjs': server("if (count === 4) throw new Error('tired')") },
+    says: 'replace it with restartAfter and tolerate',
+  },
   'long outages that the duration shortens': {
     wrong: "...serviceOf(program('./app.mjs'), { db: redis() }), faults: {}, properties: [answersInTheEnd()]",
     right:
