@@ -2,7 +2,6 @@ import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Disk, NodeSpec, Outbox, Process, System } from '../../../sim/index.ts';
 import { missing } from '../../../sim/primitives/values/missing.ts';
 import { digestOfAnyVersion } from '../raft-cluster/digest.ts';
-import { stateParts } from '../raft-cluster/state-parts.ts';
 import type { ClusterLayout } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { movesOf, withMoves } from './moved-fields.ts';
@@ -11,8 +10,6 @@ import { release as current } from './release.ts';
 import type { ClusterRelease } from './release.ts';
 
 type Durable = ClusterTypes['Durable'];
-
-const ALL_PARTS = (1 << stateParts.names.length) - 1;
 
 /** The disks as an earlier version has written them, by the form in which the checks see them. */
 const writtenDisks = new WeakMap<Durable, Durable>();
@@ -50,12 +47,6 @@ export function withEarlierMembers(
     nodes,
     messageKinds: [...cluster.messageKinds, 'unknown to the current version'],
     digestOf: digestOfAnyVersion,
-    // Nothing says which parts an earlier version's state has.
-    stateParts: {
-      ...stateParts,
-      changed: (before, after) =>
-        before === after || earlierOf(after) === undefined ? stateParts.changed(before, after) : ALL_PARTS,
-    },
   };
 }
 

@@ -6,6 +6,7 @@ import type {
   ListedController,
 } from '../../../core/controller/index.ts';
 import type { Micros, Outbox, Process } from '../../../sim/index.ts';
+import { opaqueStates } from '../raft-cluster/state-parts.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { ClusterRelease } from './release.ts';
 
@@ -26,6 +27,7 @@ const ignore = (): void => undefined;
 /** Records that the state which the simulator and the checks see stands for an earlier controller. */
 export function standFor(shown: ControllerState, earlier: EarlierController): ControllerState {
   earlierControllers.set(shown, earlier);
+  opaqueStates.add(shown);
   return shown;
 }
 
