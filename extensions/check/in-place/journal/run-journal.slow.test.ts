@@ -58,6 +58,7 @@ class Project {
       if (verb === 'mv') fs.renameSync(layer.own(from, 'kept'), layer.own(to, 'kept'));
       if (verb === 'cp') fs.cpSync(layer.locate(from), layer.own(to, 'kept'), { recursive: true });
       if (verb === 'rm') fs.rmSync(layer.own(from, 'kept'), { recursive: true });
+      if (verb === 'open') layer.own(from, 'kept');
       if (verb === 'append') fs.appendFileSync(layer.own(from, 'kept'), '!');
     }
     const { misplacedFiles } = journal.close(layer, !steps.endsWith('fail'));
@@ -100,6 +101,7 @@ it('leaves no folder if no content has changed', async () => {
 
 it.each([
   ['cp test env; node append env', { env: 'test' }, ['own']],
+  ['node open env; sleep 0.02; printf edited > env', { env: 'edited' }, ['own']],
   ['printf + >> env; node append env', { env: 'own+' }, []],
   ['cp env env~; printf edited > env', { env: 'edited', 'env~': 'own' }, ['own']],
   ['printf edited > env; fail', { env: 'edited' }, ['own']],
@@ -143,6 +145,15 @@ it('names the changed files of a killed run once, and keeps their content for th
   expect(project.kept).toEqual(['own']);
   const [name] = fs.readdirSync(join(project.state, 'lockstep'));
   expect(fs.statSync(join(project.state, 'lockstep', name)).mode & 0o777).toBe(0o700);
+});
+
+it('keeps the old journal of a killed check of another project', async () => {
+  const [project, other] = [new Project(), new Project()];
+  await project.run('cp test env; kill');
+  const [name] = fs.readdirSync(join(project.state, 'lockstep'));
+  fs.utimesSync(join(project.state, 'lockstep', name), 0, 0);
+  await Object.assign(other, { state: project.state }).run('true');
+  expect(project.kept).toContain('own');
 });
 
 it('removes a journal after 30 days', async () => {

@@ -100,7 +100,9 @@ export class RunJournal {
         `An earlier check was killed, perhaps before the tear-down of the tests. The content that ${this.names(kept)} had before it is in ${journal.folder}.`,
       ];
     }
-    if (Date.now() - entry.mtimeMs > KEPT_MS) rmSync(journal.folder, { recursive: true, force: true });
+    // Nobody has been told of a journal that is still open.
+    if (journal.began === undefined && Date.now() - entry.mtimeMs > KEPT_MS)
+      rmSync(journal.folder, { recursive: true, force: true });
     return [];
   }
 

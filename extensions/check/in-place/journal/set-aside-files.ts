@@ -1,5 +1,5 @@
 import { rmSync, rmdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { entryAt } from '../../agent/effects/file-layer.ts';
 import type { FileLayer } from '../../agent/effects/file-layer.ts';
 import { ContentIndex, areEqual, namesIn, treeAt } from './contents.ts';
@@ -28,7 +28,20 @@ export class SetAsideFiles {
   /** Whether the tests have made a copy of a file, or moved it. */
   isCopied({ path, copy }: Entry): boolean {
     const held = this.held.copyOf(copy);
-    return held !== undefined && (held !== this.layer.locate(path) || !areEqual(path, copy));
+    return (
+      held !== undefined &&
+      (held !== this.layer.locate(path) || !(areEqual(path, copy) || this.isNewer(path)))
+    );
+  }
+
+  /** Whether a real file has changed after the tests' own version of it, which then is no attempt to put it back. */
+  private isNewer(path: string): boolean {
+    const { layer } = this;
+    const real = entryAt(path);
+    if (real?.isFile() !== true) return false;
+    // Moving a directory leaves the times of its files alone.
+    const owners = layer.ownedPaths.filter((owned) => path.startsWith(owned + sep));
+    return [path, ...owners].every((each) => real.ctimeMs > (layer.entry(each)?.ctimeMs ?? Infinity));
   }
 
   /**
@@ -51,7 +64,7 @@ export class SetAsideFiles {
     const hasBackup = (entry: Entry): boolean =>
       this.isCopied(entry) || real.copyOf(entry.copy) !== undefined;
     const isWritten = ({ path }: Entry): boolean =>
-      layer.locate(path) !== path && layer.entry(path) !== undefined;
+      layer.locate(path) !== path && layer.entry(path) !== undefined && !this.isNewer(path);
     const restored = changed.filter(
       (entry) => isWritten(entry) && (areEqual(layer.locate(entry.path), entry.copy) || hasBackup(entry)),
     );
