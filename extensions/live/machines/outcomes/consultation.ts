@@ -15,6 +15,9 @@ const TRIAL_MS = 2_000;
 /** How long an empty member that has asked to join is expected, in milliseconds. It asks again until it is a member. */
 const JOIN_MS = 10_000;
 
+/** How long a member waits at a batch before it warns, in milliseconds. */
+export const WARNING_MS = 3_000;
+
 /** The services of a member that a {@link Consultation} uses. */
 export interface ConsultationPort {
   /** The member's `machineVersion`, or 0. */
@@ -22,6 +25,7 @@ export interface ConsultationPort {
   /** Returns Raft's state. During a step, that is the state before it. */
   raft(): RaftState<MachineTypes>;
   readonly network: Pick<PeerNetwork, 'heard' | 'notify'>;
+  nameOf(node: NodeIndex): string;
   /** Transfers leadership to a voter, or to any one that is not suspended. */
   handOver(target: NodeIndex | null): void;
 }
@@ -32,6 +36,8 @@ export class Consultation {
   private readonly port: ConsultationPort;
   /** The term in which this member has last had to decide an earlier leader's entry, and when it first had to. */
   private trial = { term: 0, since: 0 };
+  /** The batch that this member has last left to an older voter. */
+  private deferral = { key: -1, warnAt: Infinity };
   /** When each empty member has last asked to join, also through another member. */
   private readonly askedAt = new Map<NodeIndex, number>();
 
@@ -76,9 +82,9 @@ export class Consultation {
   /**
    * Returns whether a leader leaves a batch of an earlier version to the voters that still have that version. Call it if
    * release 0.4.0 has appended the batch, and may have reported a failure that nobody has stored. If a command throws for
-   * such a voter, or it takes long to try the batch, this hands over to it.
+   * such a voter, or it takes long to try the batch, this hands over to it. If that takes long too, it warns.
    */
-  defers({ key, version, term }: BatchId): boolean {
+  defers({ key, version, term }: BatchId, warn: (text: string) => void): boolean {
     const { role, durable } = this.port.raft();
     // A leader in between may have had the new version, and acknowledged the command.
     if (role.kind !== 'leader' || termAt(durable.log, role.firstIndex - 1) !== term) return false;
@@ -87,6 +93,13 @@ export class Consultation {
     const voter = witness ?? older.find(({ id }) => !this.peers.hasTried(id, key, durable.term));
     if (voter === undefined) return false;
     if (voter === witness || !this.isInTrial()) this.port.handOver(voter.id);
+    if (this.deferral.key !== key) this.deferral = { key, warnAt: performance.now() + WARNING_MS };
+    if (performance.now() > this.deferral.warnAt) {
+      this.deferral.warnAt = Infinity;
+      warn(
+        `only ${this.port.nameOf(voter.id)} can tell whether a command of release 0.4.0 has failed. The cluster applies no further commands until it has caught up or is stopped`,
+      );
+    }
     return true;
   }
 

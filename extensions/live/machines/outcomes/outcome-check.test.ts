@@ -180,3 +180,25 @@ it.each([
     expect(handOver.mock.calls).toEqual(handovers);
   },
 );
+
+it('an upgraded leader that keeps waiting for an older voter warns once', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => void vi.restoreAllMocks());
+  const { check, notices } = follower('leader', 2);
+  const run = new BatchRun(['new'], (value) => ({ value }));
+  const settle = () => check.settle({ key: 3, version: 1, term: 1 }, run);
+  settle();
+  const report = {
+    version: 1,
+    next: 3,
+    state: 'running',
+    failures: { from: 3, to: 3, batches: [] },
+  } as const;
+  check.onNotice(0, { kind: 'failures', round: Number(notices[0]?.round), ...report });
+  for (const ms of [0, 3_001, 9_000]) {
+    now.mockReturnValue(ms);
+    settle();
+  }
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('only 0 can tell')]]);
+});

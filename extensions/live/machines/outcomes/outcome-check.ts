@@ -5,7 +5,7 @@ import type { HealthNotice } from '../../health/health-notice.ts';
 import type { Resumption } from '../../member/member-types.ts';
 import { StartError } from '../../start-error.ts';
 import type { BatchId, PausableRun, Settle } from './batch-run.ts';
-import { Consultation } from './consultation.ts';
+import { Consultation, WARNING_MS } from './consultation.ts';
 import type { ConsultationPort } from './consultation.ts';
 import type { FailedBatch, Failures } from './failure-record.ts';
 import { Finality } from './finality.ts';
@@ -49,9 +49,6 @@ const TICK_MS = 500;
 
 /** How long after a failure further ones are expected, in milliseconds. */
 const EXPECTATION_MS = 10_000;
-
-/** How long a member waits for the outcome of a newer version's command before it warns, in milliseconds. */
-const WARNING_MS = 3_000;
 
 const DIFFERENCE =
   'this member has applied a command that has failed in the cluster, so its state differs from that of the others';
@@ -158,7 +155,8 @@ export class OutcomeCheck {
       const abstains = skips && logsSuccess === undefined;
       if (!this.consultation.mayTry(batch, !abstains && this.leader.hasRequested(key)))
         return this.wait(key, run, null, abstains);
-      if (abstains && this.consultation.defers(batch)) return this.wait(key, run, null, true);
+      if (abstains && this.consultation.defers(batch, (text) => this.warn(text)))
+        return this.wait(key, run, null, true);
     }
     const decides = (): boolean => isOwn || this.consultation.decides(batch, key < this.entries.statedBefore);
     const obstacle = run.continue({ known, skips, decides });
