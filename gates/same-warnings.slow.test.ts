@@ -44,8 +44,8 @@ function warningsIn(summary: string): string | undefined {
 it.each([
   [
     'dies without a fault',
-    `if (served === 10) setTimeout(() => { throw new TypeError('no basket'); });`,
-    'TypeError',
+    `if (served === 10) setTimeout(() => { throw new Error('no basket'); });`,
+    'no basket',
   ],
   ['fails a third of its requests', 'if (served % 3 === 0) response.statusCode = 500;', '500'],
 ])(

@@ -146,7 +146,7 @@ describe('--vary', () => {
   it('writes a page that links a failed value to its run', async () => {
     await vary('--vary delay=1s,2s --objective waitMs.max=1.5s --report --json');
     const page = join(sandbox.directory, printed().page ?? '');
-    const [, link = ''] = /<a href="([^"]+)"/.exec(readFileSync(page, 'utf8')) ?? [];
+    const [, link = ''] = /<a class="violated" href="([^"]+)"/.exec(readFileSync(page, 'utf8')) ?? [];
     expect(existsSync(join(page, '..', link.replaceAll('&#47;', '/')))).toBe(true);
     expect(link).toMatch(/\.html$/);
   });

@@ -34,10 +34,10 @@ describe('a request that needs a field of an earlier response', () => {
       [fresh, fresh, { url: `${URL}/{lastUnique}` }],
       [{ url: `${URL}/{lastUnique}` }, fresh],
     );
-    expect([view.state(1), view.state(2)]).toMatchObject([
-      { answer: { body: { url: '/ann-2' } } },
-      { answer: { body: { url: '/bob-1', body: '{"key":"bob-1"}', served: 4 } } },
-    ]);
+    expect({ ann: view.state(1), bob: view.state(2) }).toMatchObject({
+      ann: { answer: { body: { url: '/ann-2' } } },
+      bob: { answer: { body: { url: '/bob-1', body: '{"key":"bob-1"}', served: 4 } } },
+    });
   });
 
   it("is sent with the field's latest value", async () => {
