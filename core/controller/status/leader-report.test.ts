@@ -86,6 +86,13 @@ describe("a leader's report that a member is offline", () => {
     expect([3150 * MS - 1, 3150 * MS].map(listedAt)).toEqual([false, true]);
   });
 
+  it('is prolonged by a heartbeat that a sync response with an equal view has overtaken', () => {
+    const synced = onSyncResponse(after(...ROUND), 1, { kind: 'sync-response', sentAt: 2450 * MS, view });
+    const status = receive(synced, 1, 2500 * MS, { view });
+    const listedAt = (now: number) => isOnline(onExpiry(status, at(now, follower()), out), 0, 2);
+    expect([3400 * MS - 1, 3400 * MS].map(listedAt)).toEqual([false, true]);
+  });
+
   it('does not count a heartbeat as lost if a sync response has overtaken it', () => {
     const synced = onSyncResponse(after(1000, 1250), 1, { kind: 'sync-response', sentAt: 1450 * MS, view });
     const status = ROUND.slice(2).reduce(

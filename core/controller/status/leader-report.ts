@@ -78,6 +78,21 @@ export function reportOfOvertakenHeartbeat(
   return { ...previous, contact: { since, last: sentAt } };
 }
 
+/** Returns whether a heartbeat is the leader's latest, and has only been overtaken by a sync response with an equal view. */
+export function confirms(
+  report: LeaderReport | null,
+  from: NodeId,
+  { view, sentAt }: StatusHeartbeat,
+): boolean {
+  if (report?.from !== from || report.contact === null || sentAt <= report.contact.last) return false;
+  const { term, online } = report.view;
+  return (
+    view?.term === term &&
+    view.online.length === online.length &&
+    online.every((is, id) => is === view.online[id])
+  );
+}
+
 /** Returns whether a sender's heartbeat at `sentAt` is the next one after its heartbeat at `last`. */
 function follows(sentAt: Micros, last: Micros, settings: HeartbeatSettings): boolean {
   return sentAt - last < settings.interval + MAX_JITTER;
