@@ -54,6 +54,9 @@ export class NewestUpdate {
     }
     const { leaderReport } = status;
     if (leaderReport?.from !== from || leaderReport.view === newest) return;
+    // An overtaken update that says the same does no harm.
+    if (leaderReport.view.term === newest?.term && leaderReport.view.online.join() === newest.online.join())
+      return;
     const { view } = this;
     this.report.violate('newest-word', {
       node,
