@@ -101,7 +101,7 @@ const FORWARDING = `nodes: { b: counter, a: { ...counter, step: (state, input, n
   return counter.step(state, input, now, out);
 } } }`;
 
-/** After a restart, it responds with 503 until a lease of so many minutes has expired. */
+/** After a restart, it responds with 503 until a lease of the given length has expired. */
 const leased = (minutes: number) =>
   server(
     `if (isRestarted && Date.now() < began + ${minutes} * 60_000) status = 503`,

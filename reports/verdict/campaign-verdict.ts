@@ -39,7 +39,7 @@ export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
   };
 }
 
-/** Whether so many attempts have failed that other seeds would do no better. */
+/** Whether the runs have tested nothing too often for chance, so that other seeds would do no better. */
 function isHopeless({ vacuous, evidence }: JudgedCampaign): boolean {
   if (vacuous.length === 0 || evidence === undefined) return false;
   return nothingTested(evidence).length > 0 && !mayBeChance(evidence);

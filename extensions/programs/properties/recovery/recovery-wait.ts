@@ -205,7 +205,7 @@ export class RecoveryWait {
           id: `the recovery for ${id}`,
           isMet: false,
           reason: `because it came only ${when}`,
-          remedy: 'If the system may take so long, give the property the option recoversWithin.',
+          remedy: 'If the system may take that long, give the property the option recoversWithin.',
         });
     } else if (silence !== null && outstanding.needsExpiry === true) {
       // Silence explains a missing response well, but missing data in a response only in some systems.
