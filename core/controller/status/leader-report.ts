@@ -17,6 +17,11 @@ const MAX_JITTER: Micros = 200_000;
 /** A heartbeat of a leader with a lease. */
 type LeaderHeartbeat = StatusHeartbeat & { readonly view: LeaderView };
 
+/** Returns the time that a heartbeat and its echo take over a prompt link, including the wait for each to be sent. */
+export function roundOf(settings: HeartbeatSettings): Micros {
+  return 2 * (settings.interval + PROMPT_DELAY);
+}
+
 /** Returns whether a heartbeat has a leader's view. */
 export function hasView(message: StatusHeartbeat): message is LeaderHeartbeat {
   return message.view !== null;
@@ -44,7 +49,7 @@ export function reportOfHeartbeat(
 ): LeaderReport {
   const { view, validFor, sentAt, echo } = message;
   const earlier = previous?.from === from ? previous : null;
-  const round = 2 * (settings.interval + PROMPT_DELAY);
+  const round = roundOf(settings);
   const isPrompt = now - echo < round;
   const { since: first = sentAt, last = sentAt } = earlier?.contact ?? {};
   const since = follows(sentAt, last, settings) ? first : sentAt;
