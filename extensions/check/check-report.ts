@@ -3,7 +3,7 @@ import type { Subject } from './experiments/probes/probe.ts';
 import type { CheckFinding } from './experiments/verdict/finding.ts';
 import type { MissingHost } from '../programs/api/simulation.ts';
 import type { Cause } from './causes/causes.ts';
-import { plainTableName } from './experiments/protocols/sql.ts';
+import { plainTableName } from '../programs/api/calls.ts';
 import type { CheckShard } from './shard.ts';
 import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
 import type { Claim, Outcome, Verdict } from '../../reports/verdict/verdict.ts';

@@ -1,6 +1,6 @@
 import type { PlannedProbe } from '../experiments/plan/plan-probes.ts';
 import type { Probe, ProbeEnd, Subject } from '../experiments/probes/probe.ts';
-import { plainTableName } from '../experiments/protocols/sql.ts';
+import { plainTableName } from '../../programs/api/calls.ts';
 import { isListed, shownId, signatureOf } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { Accepted } from '../accept-file.ts';

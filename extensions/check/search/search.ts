@@ -9,7 +9,7 @@ import {
   planProbes,
 } from '../experiments/plan/plan-probes.ts';
 import type { RoutedStep, PlannedProbe, RequestKind, SurveyedKind } from '../experiments/plan/plan-probes.ts';
-import { plainTableName } from '../experiments/protocols/sql.ts';
+import { plainTableName } from '../../programs/api/calls.ts';
 import { mayBeRefusal } from '../experiments/probes/refusal.ts';
 import type { Survey } from '../experiments/probes/survey.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';

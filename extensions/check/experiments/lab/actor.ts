@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../sim/index.ts';
 import type { UserStack } from '../../../programs/runtime/labels/user-stack.ts';
-import type { Operation } from '../protocols/protocol.ts';
+import type { Operation } from '../../../programs/calls/protocols/protocol.ts';
 
 /** The two requests of an experiment. A retry is `B`. */
 export type ActorName = 'A' | 'B';

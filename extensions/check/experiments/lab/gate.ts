@@ -1,5 +1,5 @@
 import type { Bytes, ConnectionUser, FailureCode, Transport } from '../../../programs/os/tcp/transport.ts';
-import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
+import type { Operation, Protocol, Unit } from '../../../programs/calls/protocols/protocol.ts';
 import type { Actor, Call, Origin, ServerKind } from './actor.ts';
 import type { TrackedConnection, Traffic } from './traffic.ts';
 

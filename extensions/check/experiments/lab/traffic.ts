@@ -1,5 +1,5 @@
 import type { Micros } from '../../../../sim/index.ts';
-import type { Operation } from '../protocols/protocol.ts';
+import type { Operation } from '../../../programs/calls/protocols/protocol.ts';
 import { isNamed } from './actor.ts';
 import type { Actor, Call, Origin, ServerKind } from './actor.ts';
 

@@ -3,7 +3,7 @@ import { SEQUENCES } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { Footprint } from '../probes/footprint.ts';
 import type { Subject } from '../probes/probe.ts';
-import { plainTableName } from '../protocols/sql.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import { segmentsOf } from './routes.ts';
 
 const MAX_SIBLINGS = 2;

@@ -1,6 +1,6 @@
 import type { Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
-import { plainTableName } from '../protocols/sql.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import type { TableChange } from '../state/stores.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sqlOperation } from '../protocols/sql.ts';
+import { sqlOperation } from '../../../programs/calls/protocols/sql.ts';
 import { Schema } from './schema.ts';
 
 const schema = new Schema({

@@ -1,6 +1,6 @@
-import { ANY_TABLE } from '../protocols/protocol.ts';
-import type { Operation } from '../protocols/protocol.ts';
-import { plainTableName } from '../protocols/sql.ts';
+import { ANY_TABLE } from '../../../programs/calls/protocols/protocol.ts';
+import type { Operation } from '../../../programs/calls/protocols/protocol.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import { statementsOf, tableReferences } from '../../../programs/api/sql.ts';
 import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';

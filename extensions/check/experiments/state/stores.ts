@@ -2,9 +2,9 @@ import type { OpenReader } from '../../../programs/databases/shared/contents/tes
 import type { Admin } from '../../../programs/runtime/admin.ts';
 import { SEQUENCES } from '../flow/step.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
-import { ANY_TABLE } from '../protocols/protocol.ts';
-import type { Operation } from '../protocols/protocol.ts';
-import { plainTableName } from '../protocols/sql.ts';
+import { ANY_TABLE } from '../../../programs/calls/protocols/protocol.ts';
+import type { Operation } from '../../../programs/calls/protocols/protocol.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import { MariadbStore } from './mariadb-store.ts';
 import { MockStore } from './mock-store.ts';
 import { MongodbStore } from './mongodb-store.ts';

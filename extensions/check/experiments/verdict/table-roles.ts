@@ -2,7 +2,7 @@ import { isSuccess } from '../flow/step.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
-import { plainTableName } from '../protocols/sql.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import { differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import type { Effect, Effects } from './effects.ts';

@@ -1,4 +1,4 @@
-import type { Protocol, Unit } from '../../experiments/protocols/protocol.ts';
+import type { Protocol, Unit } from '../../../programs/api/calls.ts';
 import type { Store } from '../../experiments/state/store.ts';
 import { DISPOSABLE_ADVICE } from '../../agent/messages/messages.ts';
 import type { Address, DatabaseKind } from '../../agent/messages/messages.ts';

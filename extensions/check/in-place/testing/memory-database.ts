@@ -1,5 +1,5 @@
-import type { Protocol, Reply } from '../../experiments/protocols/protocol.ts';
-import { sqlOperation } from '../../experiments/protocols/sql.ts';
+import type { Protocol, Reply } from '../../../programs/api/calls.ts';
+import { sqlOperation } from '../../../programs/api/calls.ts';
 import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import type { Row, Store } from '../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';

@@ -2,7 +2,7 @@ import type { Micros } from '../../../../../sim/index.ts';
 import { isSuccess } from '../../flow/step.ts';
 import type { StepRequest } from '../../flow/step.ts';
 import { MAX_DELAYED_WORK } from '../../probes/survey.ts';
-import type { Operation } from '../../protocols/protocol.ts';
+import type { Operation } from '../../../../programs/calls/protocols/protocol.ts';
 import type { Actor } from '../actor.ts';
 
 /** Finds the requests that write after their experiment has compared the data, for example from a long timer. */

@@ -1,7 +1,7 @@
 import type { ActorName, Call } from '../../lab/actor.ts';
 import type { Outcome } from '../../lab/experiment.ts';
 import type { Subject } from '../../probes/probe.ts';
-import { sqlOperation } from '../../protocols/sql.ts';
+import { sqlOperation } from '../../../../programs/calls/protocols/sql.ts';
 import type { DataKind, Row } from '../../state/store.ts';
 import type { TableChange } from '../../state/stores.ts';
 import { effectsOf } from '../effects.ts';

@@ -1,5 +1,5 @@
 import { encodePacket } from '../../../../programs/api/mariadb.ts';
-import { COMMANDS } from '../../../experiments/protocols/mariadb-responses.ts';
+import { COMMANDS } from '../../../../programs/api/calls.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal } from '../database-server.ts';
 import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { COMMANDS, LAST_PREPARED, readLength } from '../../../experiments/protocols/mariadb-responses.ts';
+import { COMMANDS, LAST_PREPARED, readLength } from '../../../../programs/api/calls.ts';
 import { encodeLogin, encodePacket, encodeQuery } from '../../../../programs/databases/mariadb/protocol.ts';
 import { CopyNames } from '../copy-names.ts';
 import { MariadbConnection } from './mariadb-connection.ts';

@@ -1,4 +1,4 @@
-import type { Unit } from '../../../experiments/protocols/protocol.ts';
+import type { Unit, PacketRole } from '../../../../programs/api/calls.ts';
 import type { Substitute } from '../outside-effects.ts';
 import { confineUnit } from './mariadb-outside-effects.ts';
 import { isUtf8 } from 'node:buffer';
@@ -9,9 +9,9 @@ import {
   LAST_PREPARED,
   MAX_PACKET_BYTES,
   ResponseReader,
-} from '../../../experiments/protocols/mariadb-responses.ts';
-import type { PacketRole } from '../../../experiments/protocols/mariadb-responses.ts';
-import { MariadbProtocol, statementIdOf } from '../../../experiments/protocols/mariadb.ts';
+  MariadbProtocol,
+  statementIdOf,
+} from '../../../../programs/api/calls.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';
 import type { Redirection } from '../database-server.ts';

@@ -1,4 +1,4 @@
-import type { Unit } from '../../../experiments/protocols/protocol.ts';
+import type { Unit } from '../../../../programs/api/calls.ts';
 import { statementsOf } from '../../../../programs/api/sql.ts';
 import type { Statement, Syntax } from '../../../../programs/api/sql.ts';
 import { encodeQuery } from '../../../../programs/api/mariadb.ts';

@@ -1,4 +1,4 @@
-import { classify } from '../../../experiments/sql/classify.ts';
+import { classify } from '../../../../programs/api/calls.ts';
 import { replaceTokens, statementsOf, stringLiteral, tableReferences } from '../../../../programs/api/sql.ts';
 import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
 import { comparedWithNames } from '../name-comparisons.ts';

@@ -1,4 +1,4 @@
-import { readLength } from '../../../experiments/protocols/mariadb-responses.ts';
+import { readLength } from '../../../../programs/api/calls.ts';
 
 /** COM_STMT_EXECUTE begins with its code, the id of the statement, flags and a count of iterations. */
 const EXECUTE_HEADER_BYTES = 10;

@@ -1,7 +1,7 @@
 import { MessageReader, encodeCommand, parseMessage } from '../../../../programs/api/mongodb.ts';
 import type { Document } from '../../../../programs/api/mongodb.ts';
 import { messageOf } from '../../../../../runner/host/command-error.ts';
-import { MongodbProtocol } from '../../../experiments/protocols/mongodb.ts';
+import { MongodbProtocol } from '../../../../programs/api/calls.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
 import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';

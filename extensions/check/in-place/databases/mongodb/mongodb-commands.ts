@@ -1,6 +1,6 @@
 import { accessOf, bson, parseMessage } from '../../../../programs/api/mongodb.ts';
 import type { Document } from '../../../../programs/api/mongodb.ts';
-import { outputsOf } from '../../../experiments/protocols/mongodb.ts';
+import { outputsOf } from '../../../../programs/api/calls.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal, beyondCopy } from '../database-server.ts';
 

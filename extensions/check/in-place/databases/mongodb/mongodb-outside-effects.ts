@@ -1,4 +1,4 @@
-import type { Unit } from '../../../experiments/protocols/protocol.ts';
+import type { Unit } from '../../../../programs/api/calls.ts';
 import { parseMessage } from '../../../../programs/api/mongodb.ts';
 import type { Substitute } from '../outside-effects.ts';
 import { BLOCKED_MARK, actsOnServer } from './mongodb-commands.ts';

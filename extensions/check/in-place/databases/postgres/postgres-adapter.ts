@@ -6,7 +6,7 @@ import {
   parseStartupPacket,
 } from '../../../../programs/api/postgres.ts';
 import type { StartupPacket } from '../../../../programs/api/postgres.ts';
-import { PostgresProtocol } from '../../../experiments/protocols/postgres.ts';
+import { PostgresProtocol } from '../../../../programs/api/calls.ts';
 import { DISPOSABLE_ADVICE, formatAddress } from '../../../agent/messages/messages.ts';
 import type { Address } from '../../../agent/messages/messages.ts';
 import { replaceCopyNames } from '../copy-names.ts';

@@ -1,7 +1,7 @@
 import { ErrorReply, credentialsIn, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../../runner/host/command-error.ts';
 import { EMPTY_COPY } from '../../../check-report.ts';
-import { RedisProtocol } from '../../../experiments/protocols/redis.ts';
+import { RedisProtocol } from '../../../../programs/api/calls.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
 import type { Client, CopyOwner, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';

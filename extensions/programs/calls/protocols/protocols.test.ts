@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeLogin, encodePacket, encodeQuery } from '../../../programs/databases/mariadb/protocol.ts';
-import { encodeMessage, encodeStartupMessage } from '../../../programs/databases/postgres/messages.ts';
-import { encodeCommand } from '../../../programs/databases/redis/protocol.ts';
+import { encodeLogin, encodePacket, encodeQuery } from '../../databases/mariadb/protocol.ts';
+import { encodeMessage, encodeStartupMessage } from '../../databases/postgres/messages.ts';
+import { encodeCommand } from '../../databases/redis/protocol.ts';
 import { MariadbProtocol } from './mariadb.ts';
-import { HttpProtocol, SmtpProtocol } from './mocks.ts';
+import { HttpProtocol, SmtpProtocol } from './http-and-smtp.ts';
 import { PostgresProtocol } from './postgres.ts';
 import type { Protocol } from './protocol.ts';
 import { RedisProtocol } from './redis.ts';

@@ -1,4 +1,4 @@
-import { isHandshake } from '../../../programs/node/tls/handshake.ts';
+import { isHandshake } from '../../node/tls/handshake.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
 

@@ -1,8 +1,8 @@
-import { classify } from '../sql/classify.ts';
-import { statementsOf } from '../../../programs/api/sql.ts';
-import type { Statement } from '../../../programs/api/sql.ts';
-import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
-import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';
+import { classify } from './classify-sql.ts';
+import { statementsOf } from '../../databases/shared/sql-statement.ts';
+import type { Statement } from '../../databases/shared/sql-statement.ts';
+import { POSTGRES } from '../../databases/shared/sql-tokens.ts';
+import type { Syntax } from '../../databases/shared/sql-tokens.ts';
 import { ANY_TABLE } from './protocol.ts';
 import type { Operation } from './protocol.ts';
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { formatValue } from '../../../programs/databases/redis/command-action.ts';
-import { ErrorReply, ValueReader, parseValue } from '../../../programs/databases/redis/protocol.ts';
+import { formatValue } from '../../databases/redis/command-action.ts';
+import { ErrorReply, ValueReader, parseValue } from '../../databases/redis/protocol.ts';
 import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 

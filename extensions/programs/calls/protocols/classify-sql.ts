@@ -1,5 +1,6 @@
-import type { Statement, TableReference } from '../../../programs/api/sql.ts';
-import { commonTableNames, isCatalog, tableReferences } from '../../../programs/api/sql.ts';
+import type { Statement } from '../../databases/shared/sql-statement.ts';
+import type { TableReference } from '../../databases/shared/sql-tables.ts';
+import { commonTableNames, isCatalog, tableReferences } from '../../databases/shared/sql-tables.ts';
 
 /** What a statement does. Anything that is not recognised is `unknown`, and may read and write any table. */
 export type Classification =

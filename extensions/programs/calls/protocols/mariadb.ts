@@ -1,6 +1,6 @@
-import { formatResult } from '../../../programs/databases/mariadb/format-packets.ts';
-import { parseResponse, encodePacket, parsePackets } from '../../../programs/databases/mariadb/protocol.ts';
-import type { Packet } from '../../../programs/databases/mariadb/protocol.ts';
+import { formatResult } from '../../databases/mariadb/format-packets.ts';
+import { parseResponse, encodePacket, parsePackets } from '../../databases/mariadb/protocol.ts';
+import type { Packet } from '../../databases/mariadb/protocol.ts';
 import { COMMANDS, LAST_PREPARED, ResponseReader } from './mariadb-responses.ts';
 import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { MARIADB, POSTGRES, SQLITE } from '../../../programs/databases/shared/sql-tokens.ts';
+import { MARIADB, POSTGRES, SQLITE } from '../../databases/shared/sql-tokens.ts';
 import { sqlOperation } from './sql.ts';
 
 /** Each statement has a space between all tokens, and is followed by the tables that it reads and writes. */

@@ -1,8 +1,8 @@
-import { MessageReader, parseStartupPacket } from '../../../programs/databases/postgres/messages.ts';
-import type { Message } from '../../../programs/databases/postgres/messages.ts';
-import { resultsIn, statementsIn } from '../../../programs/databases/postgres/statements.ts';
-import { POSTGRES, replaceTokens, tokenize } from '../../../programs/databases/shared/sql-tokens.ts';
-import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';
+import { MessageReader, parseStartupPacket } from '../../databases/postgres/messages.ts';
+import type { Message } from '../../databases/postgres/messages.ts';
+import { resultsIn, statementsIn } from '../../databases/postgres/statements.ts';
+import { POSTGRES, replaceTokens, tokenize } from '../../databases/shared/sql-tokens.ts';
+import type { Syntax } from '../../databases/shared/sql-tokens.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
 import { sqlOperation } from './sql.ts';

@@ -1,7 +1,7 @@
-import { COMMAND } from '../../../programs/databases/mariadb/protocol.ts';
-import type { Packet } from '../../../programs/databases/mariadb/protocol.ts';
-import { MARIADB } from '../../../programs/databases/shared/sql-tokens.ts';
-import type { Syntax } from '../../../programs/databases/shared/sql-tokens.ts';
+import { COMMAND } from '../../databases/mariadb/protocol.ts';
+import type { Packet } from '../../databases/mariadb/protocol.ts';
+import { MARIADB } from '../../databases/shared/sql-tokens.ts';
+import type { Syntax } from '../../databases/shared/sql-tokens.ts';
 
 /** The codes of all commands that `check` tells apart. */
 export const COMMANDS = {

@@ -3,13 +3,9 @@ import {
   endsTransaction,
   formatCommand,
   formatResponse,
-} from '../../../programs/databases/mongodb/commands.ts';
-import {
-  MessageReader,
-  expectsResponse,
-  parseMessage,
-} from '../../../programs/databases/mongodb/protocol.ts';
-import type { Document } from '../../../programs/databases/mongodb/protocol.ts';
+} from '../../databases/mongodb/commands.ts';
+import { MessageReader, expectsResponse, parseMessage } from '../../databases/mongodb/protocol.ts';
+import type { Document } from '../../databases/mongodb/protocol.ts';
 import { ANY_TABLE, opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 import { plainTableName } from './sql.ts';
