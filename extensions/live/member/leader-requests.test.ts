@@ -10,6 +10,8 @@ it("ignores a response that the leader sent to the member's previous process, be
         self: 1,
         version: 0,
         isSuspended: () => false,
+        awaits: () => false,
+        isStalled: () => false,
         leader: () => 2,
         request: () => -1,
         forget() {},

@@ -1,11 +1,20 @@
-import type { MachineTypes, RaftRequest, RaftResponse, Refusal } from '../../../core/raft/index.ts';
+import type {
+  MachineTypes,
+  MembershipChange,
+  RaftRequest,
+  RaftResponse,
+  Refusal,
+} from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 
 import type { BatchProgress } from './batcher.ts';
 
+/** A request to the leader. If a change `isForced`, the operator accepts that it can lose a command. */
+export type LeaderRequest<M extends MachineTypes> = RaftRequest<M> & { readonly isForced?: boolean };
+
 /** The messages with which a member forwards a client request to the leader, and receives the response. */
 export type ClientMessage<M extends MachineTypes> =
-  | { readonly kind: 'ask'; readonly id: number; readonly body: RaftRequest<M> }
+  | { readonly kind: 'ask'; readonly id: number; readonly body: LeaderRequest<M> }
   | { readonly kind: 'answer'; readonly id: number; readonly response: RaftResponse<M> };
 
 /** The services of a member that {@link LeaderRequests} uses to reach the leader. */
@@ -15,6 +24,10 @@ export interface RequestPort<M extends MachineTypes> {
   readonly version: number;
   /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
   isSuspended(): boolean;
+  /** Returns whether the outcome of a command waits for an absent voter. */
+  awaits(voter: NodeIndex): boolean;
+  /** Returns whether such a wait has lasted for several seconds. */
+  isStalled(): boolean;
   /** Returns whether the member, as the leader, logs the success of the commands that it appends now. */
   logsSuccess(): boolean;
   /** Calls `release` once it is known whether a result that has just been calculated is final. */
@@ -68,7 +81,7 @@ export class LeaderRequests<M extends MachineTypes> {
    * Sends a request to the leader, and retries until it is served or refused for good. If `progress.isOver()`
    * becomes true first, resolves with null, or with the last refusal if that was `NOT_CAUGHT_UP`.
    */
-  async request(body: RaftRequest<M>, progress: BatchProgress): Promise<RaftResponse<M> | null> {
+  async request(body: LeaderRequest<M>, progress: BatchProgress): Promise<RaftResponse<M> | null> {
     let timeout = INITIAL_TIMEOUT_MS;
     let last: RaftResponse<M> | null = null;
     for (let attempt = 1; !progress.isOver(); attempt += 1) {
@@ -113,10 +126,14 @@ export class LeaderRequests<M extends MachineTypes> {
   }
 
   /** Submits a request to the local process, and returns its id, or -1 if it is refused at once. */
-  private serve(body: RaftRequest<M>, onResponse: (response: RaftResponse<M>) => void): number {
+  private serve(body: LeaderRequest<M>, onResponse: (response: RaftResponse<M>) => void): number {
     const busy = { kind: 'refused', tag: body.tag, reason: 'BUSY', leader: null } as const;
     if (body.kind !== 'transfer' && this.port.isSuspended()) {
       onResponse(busy);
+      return -1;
+    }
+    if (body.kind === 'change' && body.isForced !== true && this.losesVoter(body.change)) {
+      onResponse(this.port.isStalled() ? { ...busy, reason: 'INVALID_CHANGE' } : busy);
       return -1;
     }
     if (body.kind !== 'read' && body.kind !== 'command') return this.port.request(body, onResponse);
@@ -125,6 +142,11 @@ export class LeaderRequests<M extends MachineTypes> {
       if (response.kind === 'refused') onResponse(response);
       else this.port.whenFinal((isFinal) => onResponse(isFinal ? response : busy));
     });
+  }
+
+  /** Returns whether a change gives up a voter that may be the only one to know that a command has succeeded. */
+  private losesVoter({ kind, id }: MembershipChange): boolean {
+    return (kind === 'remove' || kind === 'demote') && this.port.awaits(id);
   }
 
   /** Sends a request once. Resolves with null on a timeout, or if the leader changes first. */

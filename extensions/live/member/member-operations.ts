@@ -6,6 +6,9 @@ import { RaftError } from './raft-error.ts';
 
 const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as const;
 
+const AWAITED =
+  'it may have acknowledged a command for which the others throw. Start or replace it with the same version of the service. If no member has run another version, call remove with { force: true }, and the command fails';
+
 /** The services of a member that one request of an operator uses. */
 export interface OperationPort<M extends MachineTypes> {
   readonly requests: LeaderRequests<M>;
@@ -46,16 +49,18 @@ export async function changeMember<M extends MachineTypes>(
   port: OperationPort<M>,
   kind: keyof typeof DONE,
   name: string,
+  isForced = false,
 ): Promise<void> {
   const change = { kind, id: nodeNumber(name) };
   const response = await port.requests.request(
-    { kind: 'change', tag: 0, change },
+    { kind: 'change', tag: 0, change, isForced },
     { isOver: port.isLate, sent() {} },
   );
   if (response === null) throw unknownOutcomeError();
   if (response.kind === 'changed') return;
-  const invalid =
-    kind === 'remove' || port.voters().includes(name) ? 'it is the last voter' : 'it is not a member';
+  const voters = port.voters();
+  const needed = voters.length > 1 ? AWAITED : 'it is the last voter';
+  const invalid = kind === 'remove' || voters.includes(name) ? needed : 'it is not a member';
   const lagging =
     kind === 'promote'
       ? 'it has not caught up yet, and gets its vote when it has'

@@ -146,9 +146,10 @@ export interface RaftMember<M extends MachineTypes> {
   /**
    * Removes a member from the cluster. If it is running, it stops.
    *
-   * @throws {RaftError} on a timeout, or for the last voter
+   * @throws {RaftError} on a timeout, for the last voter, or unless `force` is set, for a voter that may have acknowledged
+   * a command for which the others throw
    */
-  remove(name: string): Promise<void>;
+  remove(name: string, options?: { readonly force?: boolean }): Promise<void>;
   /**
    * Writes a backup for {@link restoreMember}, with every write acknowledged before this call. The cluster keeps
    * serving.

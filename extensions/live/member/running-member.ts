@@ -204,6 +204,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       self: nodeNumber(this.name),
       version,
       isSuspended: () => this.outcomes.suspension !== null,
+      awaits: (voter) => this.outcomes.awaits(voter),
+      isStalled: () => this.outcomes.stall !== null,
       logsSuccess: () => this.end !== null || this.outcomes.expectsFailures,
       whenFinal: (release) => this.outcomes.whenFinal(release),
       leader: () => this.runtime.state?.raft.leader ?? -1,
@@ -351,8 +353,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     );
   }
 
-  async remove(name: string): Promise<void> {
-    await changeMember(this.beginOperation(), 'remove', name);
+  async remove(name: string, options: { readonly force?: boolean } = {}): Promise<void> {
+    await changeMember(this.beginOperation(), 'remove', name, options.force === true);
   }
 
   async promote(name: string): Promise<void> {

@@ -98,3 +98,16 @@ export type PausableRun = Pick<BatchRun<never, never>, 'failed' | 'hasChangedSta
 
 /** Continues a batch as far as its failures are settled, and returns whether it is complete. */
 export type Settle = (batch: BatchId, run: PausableRun) => boolean;
+
+/** A batch that cannot be completed yet. */
+export interface Waiting {
+  readonly key: number;
+  readonly since: number;
+  /** Whether queries can see a part of it. */
+  hasChangedState: boolean;
+  /** If it waits only for the log, this returns whether that wait is over. It is null if it waits for reports. */
+  isReady: (() => boolean) | null;
+  /** Whether nothing more is to be expected of this member, because a command has thrown, or it must not run the batch. */
+  hasTried: boolean;
+  hasWarned: boolean;
+}

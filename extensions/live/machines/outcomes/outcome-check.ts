@@ -4,7 +4,7 @@ import type { NodeIndex } from '../../../../sim/index.ts';
 import type { HealthNotice } from '../../health/health-notice.ts';
 import type { Resumption } from '../../member/member-types.ts';
 import { StartError } from '../../start-error.ts';
-import type { BatchId, PausableRun, Settle } from './batch-run.ts';
+import type { BatchId, PausableRun, Settle, Waiting } from './batch-run.ts';
 import { Consultation, WARNING_MS } from './consultation.ts';
 import type { ConsultationPort } from './consultation.ts';
 import type { FailedBatch, Failures } from './failure-record.ts';
@@ -26,19 +26,6 @@ export interface OutcomePort extends ConsultationPort {
   nameOf(node: NodeIndex): string;
   submit(request: Resumption | OutcomeRequest): void;
   log(line: string): void;
-}
-
-/** A batch that cannot be completed yet. */
-interface Waiting {
-  readonly key: number;
-  readonly since: number;
-  /** Whether queries can see a part of it. */
-  hasChangedState: boolean;
-  /** If it waits only for the log, this returns whether that wait is over. It is null if it waits for reports. */
-  isReady: (() => boolean) | null;
-  /** Whether nothing more is to be expected of this member, because a command has thrown, or it must not run the batch. */
-  hasTried: boolean;
-  hasWarned: boolean;
 }
 
 /** The interval at which a waiting batch is tried again, in milliseconds. A report ends the wait at once. */
@@ -121,6 +108,13 @@ export class OutcomeCheck {
   /** Whether a command has failed recently, so that a leader logs the success of the others. */
   get expectsFailures(): boolean {
     return performance.now() - this.failedAt < EXPECTATION_MS;
+  }
+
+  /** Returns whether a batch waits for a peer that is not connected, and that may have acknowledged it. */
+  awaits(peer: NodeIndex): boolean {
+    const { waiting } = this;
+    if (waiting?.isReady !== null || this.port.network.heard().includes(peer)) return false;
+    return this.consultation.missing(waiting.key).includes(peer);
   }
 
   start(): void {
@@ -424,7 +418,7 @@ export class OutcomeCheck {
       this.warnOfSuspension('restart it with a version of the service that can apply that one');
     else
       this.warn(
-        `${this.stall}. The cluster applies no further commands until all voters have tried it: start, replace or remove ${missing.join(' and ')}. If that leader had another version, let a voter try the command with it, or the command is lost`,
+        `${this.stall}. The cluster applies no further commands until all voters have tried it: start or replace ${missing.join(' and ')}, with the same version as before, or the command can be lost`,
       );
   }
 

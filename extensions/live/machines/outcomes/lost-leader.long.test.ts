@@ -31,7 +31,7 @@ async function losePowerAt(cluster: VersionedCluster, word: string): Promise<voi
 }
 
 const waitsFor = ({ warnings }: VersionedCluster, name: string) =>
-  eventually(() => expect(warnings).toHaveBeenCalledWith(expect.stringContaining(`or remove ${name}.`)));
+  eventually(() => expect(warnings).toHaveBeenCalledWith(expect.stringContaining(`or replace ${name},`)));
 
 describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %s service', (kind) => {
   /** Only `a` knows the word `new`, and nobody has a `machineVersion`. The others start again without it. */
@@ -67,13 +67,31 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     expect(await members.b.read('all')).toEqual(['new']);
   });
 
-  it('the removal of that leader lets a command fail that throws everywhere', async () => {
+  it('that leader is neither removed nor demoted, so its command is kept', async () => {
+    const { run, members } = await afterAcknowledgement();
+    const refusal = /a cannot be \w+: it may have acknowledged a command/;
+    await expect(members.b.remove('a')).rejects.toThrow(refusal);
+    await expect(members.c.demote('a')).rejects.toThrow(refusal);
+    await run('a', 2, true);
+    expect(await members.b.read('all')).toEqual(['new']);
+  });
+
+  it('the forced removal of that leader lets a command fail that throws everywhere', async () => {
     const cluster = await versionedCluster(kind, false, 1, 1, 1);
     await losePowerAt(cluster, 'bad');
     await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await cluster.members.b.remove('a');
+    await cluster.members.b.remove('a', { force: true });
     await cluster.write(['last'], 'b');
     expect(await cluster.members.b.read('all')).toEqual(['last']);
+  });
+
+  it('a leader that was lost while commands failed is removed without force', async () => {
+    const cluster = await versionedCluster(kind, false, 1, 1, 1);
+    await expect(cluster.members.a.propose('bad')).rejects.toMatchObject(FAILED);
+    await losePowerAt(cluster, 'bad again');
+    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
+    await cluster.members.b.remove('a');
+    await eventually(() => expect(cluster.members.b.voters).toEqual(['b', 'c']));
   });
 
   it('the others serve without it if commands have failed before', async () => {
