@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { entryAt } from '../../agent/effects/file-layer.ts';
 import { journalParts } from '../../agent/effects/tests-layer.ts';
 import { ContentIndex, areEqual, beginsWith, namesIn, treeAt } from './contents.ts';
+import { UncopiedFiles } from './uncopied-files.ts';
 
 /** What is copied before a run. The agents add any other file that the tests use. */
 export const LIMITS = { entries: 5000, bytes: 64 * 2 ** 20, fileBytes: 4 * 2 ** 20 } as const;
@@ -26,6 +27,7 @@ export class FileJournal {
   readonly folder: string;
   /** When the run began, by the clock of the file system. It is undefined if the journal has been closed. */
   readonly began: number | undefined;
+  readonly uncopied = new UncopiedFiles();
   private readonly parts: ReturnType<typeof journalParts>;
   private index: ContentIndex | undefined;
 
@@ -35,15 +37,17 @@ export class FileJournal {
     this.began = entryAt(join(folder, 'open'))?.mtimeMs;
   }
 
-  /** Copies these paths into an empty folder, as far as the {@link LIMITS} allow. */
+  /** Copies these paths into an empty folder, as far as the {@link LIMITS} allow. The others become `uncopied`. */
   static open(folder: string, paths: Iterable<string>): FileJournal {
     writeFileSync(join(folder, 'open'), '');
     const journal = new FileJournal(folder);
     const left: { entries: number; bytes: number } = { ...LIMITS };
     for (const path of paths) {
-      if ((left.entries -= 1) < 0) break;
       const size = entryAt(path)?.size ?? 0;
-      if (size > Math.min(left.bytes, LIMITS.fileBytes)) continue;
+      if ((left.entries -= 1) < 0 || size > Math.min(left.bytes, LIMITS.fileBytes)) {
+        journal.uncopied.add(path);
+        continue;
+      }
       left.bytes -= size;
       try {
         copyEntry(path, journal.parts.before + path);

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { TestsLayer } from '../../agent/effects/tests-layer.ts';
 import { LIMITS } from './file-journal.ts';
@@ -184,6 +184,32 @@ it.each([
   execSync(setUp, { cwd: project.directory });
   await project.run(steps);
   expect(project.kept.map((text) => text.replaceAll('\0', ''))).toEqual([content]);
+});
+
+describe('a file that is too large for the journal', () => {
+  const warningsAfter = async (steps: string) => {
+    const project = new Project();
+    execSync(`truncate -s ${LIMITS.fileBytes + 1} env`, { cwd: project.directory });
+    return (await project.run(steps)).warnings;
+  };
+
+  it.each([
+    'mv env ../bak; cp test env; fail',
+    'cp env bak; cp test env; fail',
+    'mv env bak; fail',
+    'cp env bak; cp test env; node append env',
+  ])('ends the runs after: %s', async (steps) => {
+    expect(await warningsAfter(steps)).toEqual(['Put back the earlier content of env']);
+  });
+
+  it.each([
+    'mv env bak; cp test env; mv bak env; fail',
+    'printf + >> env; fail',
+    'cp test env',
+    'node append env; fail',
+  ])('lets the check go on after: %s', async (steps) => {
+    expect(await warningsAfter(steps)).toEqual([]);
+  });
 });
 
 it('loses no content, whatever the steps do, and however each of three runs ends', async () => {

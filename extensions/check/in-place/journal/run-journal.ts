@@ -67,6 +67,11 @@ export class RunJournal {
           ? `Put ${path} back: the test command has moved it there, and its tear-down has not taken effect.`
           : `Put ${copy} back as ${path}: the test command has set that aside, and its tear-down has not taken effect.`,
       );
+      const replaced = files.replacedWithoutCopy(hasSucceeded).map((path) => ({ path }));
+      if (replaced.length > 0 && left.length === 0)
+        misplacedFiles.push(
+          `Put back the earlier content of ${this.names(replaced)}: it has changed during a run whose tear-down may not have taken effect, and the project is too large for a copy. If a build or a server writes there, pass --allow ./FOLDER.`,
+        );
       const kept = journal.close((entry) => files.isCopied(entry));
       const fileNotes = [
         ...(restored.length > 0 ? [`Put back ${this.names(restored)}, which the command had set aside`] : []),
@@ -106,7 +111,7 @@ export class RunJournal {
     return [];
   }
 
-  private names(entries: readonly Entry[]): string {
+  private names(entries: readonly Pick<Entry, 'path'>[]): string {
     const names = [...new Set(entries.map(({ path }) => relative(this.project, path)))];
     const others = names.splice(MAX_NAMED).length;
     return names.join(', ') + (others > 0 ? ` and ${formatCount(others, 'other file')}` : '');

@@ -85,6 +85,17 @@ export class SetAsideFiles {
     return { restored, left };
   }
 
+  /**
+   * Returns the files without a copy that a step has replaced, and whose tear-down may not have taken effect. Their backup
+   * could be anywhere.
+   */
+  replacedWithoutCopy(hasSucceeded: boolean): readonly string[] {
+    const { journal, layer } = this;
+    return journal.uncopied.replacedAmong((path) =>
+      hasSucceeded ? layer.locate(path) !== path : !layer.isDirect(path),
+    );
+  }
+
   /** Lists what the steps have created or moved in one of the layer's own paths, and the tests have removed. */
   private spareIn(owned: string): readonly string[] {
     const { journal, layer } = this;

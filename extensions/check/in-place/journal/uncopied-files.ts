@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto';
+import { closeSync, openSync, readSync, readlinkSync } from 'node:fs';
+import { entryAt } from '../../agent/effects/file-layer.ts';
+
+/** A fingerprint covers this many bytes at each end of a file. */
+const END_BYTES = 4096;
+
+/**
+ * The files of a project that are beyond the limits of a journal. It has only a fingerprint of each, which shows whether
+ * a step has replaced the file, so that no further run overwrites the backup which that step may have made.
+ */
+export class UncopiedFiles {
+  private readonly before = new Map<string, { readonly size: number; readonly fingerprint: string }>();
+
+  add(path: string): void {
+    const size = entryAt(path)?.size ?? 0;
+    const fingerprint = fingerprintOf(path, size);
+    if (size > 0 && fingerprint !== null) this.before.set(path, { size, fingerprint });
+  }
+
+  /** Returns the files that have lost their earlier content. One that has only grown, as a log does, still has it. */
+  replacedAmong(isCandidate: (path: string) => boolean): readonly string[] {
+    return [...this.before]
+      .filter(
+        ([path, { size, fingerprint }]) => isCandidate(path) && fingerprintOf(path, size) !== fingerprint,
+      )
+      .map(([path]) => path);
+  }
+}
+
+/** Returns the target of a link, or a digest of the ends of a file's first `size` bytes. It is null for anything else. */
+function fingerprintOf(path: string, size: number): string | null {
+  try {
+    const entry = entryAt(path);
+    if (entry?.isSymbolicLink() === true) return readlinkSync(path);
+    if (entry?.isFile() !== true) return null;
+    const [descriptor, hash] = [openSync(path, 'r'), createHash('sha256')];
+    try {
+      const end = Buffer.alloc(Math.min(size, END_BYTES));
+      for (const position of new Set([0, size - end.length]))
+        hash.update(end.subarray(0, readSync(descriptor, end, { position })));
+    } finally {
+      closeSync(descriptor);
+    }
+    return hash.digest('hex');
+  } catch {
+    return null;
+  }
+}
