@@ -1,15 +1,17 @@
+import { expect, it } from 'vitest';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import { FOUNDER_HAS_YIELDED, operatorChecks } from './testing/operators/operator-system.ts';
-import { Site } from './testing/operators/site.ts';
+import { Site, newFolder } from './testing/operators/site.ts';
 import { serviceState } from './testing/operators/watch.ts';
 
-/** Checks at 100 s a lone founder that has yielded to a cluster which has last served at a time. */
-function checkYielded(rivalServedAt: number) {
+/** Checks at 100 s the lone founder `a`, which has yielded to a cluster that has last served at a time. */
+function checkYielded(rivalServedAt: number, machines: Record<string, string> = { a: 'm1', b: 'm2' }) {
   const site = new Site();
-  site.begin('founded', []);
+  const folder = newFolder(site.begin('founded', []));
+  site.hosts.set('m2', { name: 'm2', service: { name: 'b', machines }, folder, run: null });
   site.wanted.servedAt = rivalServedAt;
   site.begin('founded alone', []);
-  site.wanted.hasYielded = true;
+  site.wanted.yielded = 'a';
   const outcome = { causes: [] as string[], violation: null };
   const monitor = operatorChecks.monitor(
     { nodeCount: 1, recoveryFrom: 0 },
@@ -30,4 +32,11 @@ testExcuse(FOUNDER_HAS_YIELDED, {
   alone: () => checkYielded(99),
   // A leftover of a cluster that no longer serves has stopped the founder.
   withBug: () => checkYielded(50),
+});
+
+it('does not excuse a founder that has yielded to a cluster which does not list it', () => {
+  expect(checkYielded(99, { b: 'm2', c: 'm3' })).toEqual({
+    causes: [],
+    violation: 'duplicate-displaces-nobody',
+  });
 });

@@ -45,8 +45,8 @@ export interface Cluster {
   acknowledged: number;
   /** When the last request that it has served was sent. */
   servedAt: number;
-  /** Whether its only member has halted because another cluster lists it. */
-  hasYielded: boolean;
+  /** The name of its only member, if that has halted with the claim that another cluster lists it. */
+  yielded: string | null;
 }
 
 /** Returns the time in seconds. */
@@ -100,7 +100,7 @@ export class Site {
       id: null,
       acknowledged: 0,
       servedAt: 0,
-      hasYielded: false,
+      yielded: null,
     });
     return number;
   }
@@ -160,7 +160,7 @@ export class Site {
     if (!this.isWanted(host)) return;
     const { wanted } = this;
     const hasYielded = reason.includes('holds a second cluster') && wanted.origin === 'founded alone';
-    wanted.hasYielded ||= hasYielded;
+    if (hasYielded) wanted.yielded = host.service.name;
     const isCopy = reason.includes('lacks writes') && isOlderCopy(host.folder);
     const isExpected = hasYielded || isCopy || reason.includes('was removed');
     const history = this.clusters

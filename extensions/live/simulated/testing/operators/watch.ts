@@ -25,11 +25,23 @@ export function dials({ service }: Host, others: readonly Host[]): boolean {
   return others.some((other) => other.service.name !== service.name && listed.includes(other.name));
 }
 
-/** Says whether a service has served since `from`. It has yielded only if another cluster has served since shortly before. */
-export function serviceState({ wanted, clusters }: Site, from: number, servedAt: number): ServiceState {
+/**
+ * Says whether a service has served since `from`. It has yielded only if another cluster has served since shortly before,
+ * and one of that cluster's members names the founder.
+ */
+export function serviceState(
+  { wanted, clusters, hosts }: Site,
+  from: number,
+  servedAt: number,
+): ServiceState {
   if (servedAt > from) return 'serves';
-  const hasRival = clusters.some((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS);
-  return wanted.hasYielded && hasRival ? 'yielded' : 'stopped';
+  const rivals = clusters.filter((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS);
+  const isListed = [...hosts.values()].some(
+    ({ folder, service }) =>
+      rivals.some(({ number }) => number === folder.cluster) &&
+      Object.keys(service.machines).some((name) => name === wanted.yielded),
+  );
+  return isListed ? 'yielded' : 'stopped';
 }
 
 async function awaitService(site: Site, from: number, servedAt: () => number): Promise<ServiceState> {
