@@ -63,7 +63,6 @@ it('a fault that a program could outlast does not excuse its exit', async () => 
 
 it.each([
   ['exits with 143', 'process.exit(143)'],
-  ['exits with 1 after a while', 'setTimeout(() => process.exit(1), 2000)'],
   ['raises the signal again', "process.kill(process.pid, 'SIGTERM')"],
 ])('a program passes whose handler of SIGTERM %s', async (_name, handler) => {
   const app = programWith(`process.once('SIGTERM', () => { ${handler} }); setInterval(() => {}, 1000);`);
@@ -103,16 +102,35 @@ it('a failed sync excuses an exit', async () => {
   });
 });
 
-function stoppedWith(handler: string) {
-  const app = programWith(`process.on('SIGTERM', () => { ${handler} }); setInterval(() => {}, 1000);`);
-  return observedRun(defineSystem({ nodes: { app }, duration: 20 * SECOND }), {
-    faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
+/** Sends SIGTERM to a program that has a connection to `peer`, and none to `other`. */
+function stoppedWith(handler: string, ...faults: readonly Fault[]) {
+  const server = programWith("import net from 'node:net'; net.createServer(() => {}).listen(80);");
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${handler} });
+    setTimeout(() => net.connect(80, 'peer').on('error', () => {}), 1000);`);
+  const signal = { kind: 'crash', node: 'app', signal: 'SIGTERM' } as const;
+  return observedRun(defineSystem({ nodes: { app, peer: server, other: server }, duration: 20 * SECOND }), {
+    faults: [...faults, signal].map((fault) => ({ at: 5 * SECOND, fault })),
   });
 }
 
+const FORCED_EXIT = "setTimeout(() => (console.error('connections are still open'), process.exit(1)), 3000)";
+const pauseOf = (node: string): Fault => ({ kind: 'pause', node, for: 5 * SECOND });
+
 testExcuse(SHUTDOWN, {
-  alone: () =>
-    stoppedWith("setTimeout(() => (console.error('connections are still open'), process.exit(1)), 3000)"),
+  alone: () => stoppedWith(FORCED_EXIT, pauseOf('peer')),
   withBug: () =>
-    stoppedWith('try { null.close(); } catch ({ message }) { console.error(message); process.exit(1); }'),
+    stoppedWith(
+      'try { null.close(); } catch ({ message }) { console.error(message); process.exit(1); }',
+      pauseOf('peer'),
+    ),
+});
+
+it.each([
+  ['no other fault', []],
+  ['a fault of a node that it does not use', [pauseOf('other')]],
+])('a shutdown that exits with an error fails with %s', async (_name, faults) => {
+  expect((await stoppedWith(FORCED_EXIT, ...faults)).violation?.message).toBe(
+    'A program exits with an error: connections are still open',
+  );
 });

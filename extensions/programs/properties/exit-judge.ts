@@ -22,6 +22,10 @@ import {
   isTolerated,
   parseLoggedError,
 } from '../runtime/tolerated-errors.ts';
+import type { Contacts } from './contacts.ts';
+import { ProgramFaultPeriods } from './program-fault-periods.ts';
+import { SETTLING_TIME } from './ready-made/fault-aftermath.ts';
+import { isBehindSilence } from './silent-connections.ts';
 
 /** The options `restart` and `tolerate` declare that a program may exit on an error. */
 export const DECLARED_EXIT = defineExcuse({ effect: 'exempt', cause: 'as a declared exit' });
@@ -32,34 +36,43 @@ export const FAILED_START = defineExcuse({ effect: 'exempt', cause: 'as a start 
 /** A program that cannot write, or does not know what a failed sync has left on its disk, does best to stop. */
 export const DISK_FAILED = defineExcuse({ effect: 'exempt', cause: 'as an exit on a failing disk' });
 
-/** A program that is told to stop may be unable to close its connections in time, and reports that with its exit code. */
+/** A program that is told to stop cannot close a connection that a fault has disturbed, and reports that with its exit code. */
 export const SHUTDOWN = defineExcuse({
   effect: 'exempt',
-  cause: 'as a shutdown that ended with an error code',
+  cause: 'as a shutdown that another fault disturbed',
 });
 
 /** The time after a signal within which an exit counts as its consequence. */
 const MAX_SHUTDOWN = 60 * SECOND;
+
+/** The keys of the faults that send a program its signal. */
+const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
 
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
 /** Judges the exits with an error that have not failed the run by themselves, as an uncaught error does. */
 export class ExitJudge implements Monitor<ProcessTypes> {
+  readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly view: WorldView<ProcessTypes>;
+  private readonly periods: ProgramFaultPeriods;
+  private readonly contacts: Contacts;
   private readonly report: Reporter;
   /** The last error that each program has logged since it started. */
   private readonly logged = new Map<NodeIndex, { readonly text: string; readonly at: Micros }>();
   /** When each node's disk has last failed a sync, since its program started. */
   private readonly failedSyncs = new Map<NodeIndex, Micros>();
-  /** The nodes whose programs have failed to reach a server. */
-  private readonly unreached = new Set<NodeIndex>();
+  /** When each node's program has last failed to reach a server. */
+  private readonly unreached = new Map<NodeIndex, Micros>();
   /** For each node, a failed start that neither a fault nor an unreachable server explains. */
   private readonly unexplained = new Map<NodeIndex, string>();
   private hasFault = false;
 
-  constructor(view: WorldView<ProcessTypes>, report: Reporter) {
+  constructor(view: WorldView<ProcessTypes>, report: Reporter, contacts: Contacts) {
     this.view = view;
+    this.periods = new ProgramFaultPeriods(view);
+    this.parts = [this.periods];
+    this.contacts = contacts;
     this.report = report;
   }
 
@@ -73,7 +86,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     this.hasFault ||= isServiceFault(observed);
     if (note?.kind === 'start') this.onStart(node);
     else if (note?.kind === 'fsync-failed') this.failedSyncs.set(node, this.view.now);
-    else if (note?.kind === 'unreached') this.unreached.add(node);
+    else if (note?.kind === 'unreached') this.unreached.set(node, this.view.now);
     else if (note?.kind === 'log' && note.level === 'error')
       this.logged.set(node, { text: readableLine(note.text), at: this.view.now });
   }
@@ -103,7 +116,8 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       return excuse(DECLARED_EXIT, seen);
     if (error === null || !isProgrammingError(error.message)) {
       if (isBlanket) return excuse(DECLARED_EXIT, seen);
-      if (shutdown <= MAX_SHUTDOWN) return excuse(SHUTDOWN, seen);
+      if (shutdown <= MAX_SHUTDOWN && this.isDisturbed(node, view.now - shutdown))
+        return excuse(SHUTDOWN, seen);
       if (this.hasDiskFailed(node, program)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {
         if (!this.hasFault && !this.unreached.has(node)) this.unexplained.set(node, seen);
@@ -126,6 +140,23 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const reason = 'because one failed although there was no fault, and no server was unreachable';
     const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
+  }
+
+  /** Whether a program has failed to reach a server since a signal, or another fault has hit it or one of its peers. */
+  private isDisturbed(node: NodeIndex, signalledAt: Micros): boolean {
+    const { view, contacts } = this;
+    if ((this.unreached.get(node) ?? -Infinity) >= signalledAt || isBehindSilence(view, node)) return true;
+    const own = view.name(node);
+    const peers = Array.from({ length: view.nodeCount }, (_, other) => other)
+      .filter((other) => contacts.mayNeed(node, other))
+      .map((other) => view.name(other));
+    const restarts = STOPPING_KEYS.map((key) => `${key} ${own}`);
+    return this.periods.all.some(
+      ({ name, nodes, until }) =>
+        until + SETTLING_TIME >= signalledAt &&
+        !restarts.includes(name) &&
+        (nodes.length === 0 || nodes.some((each) => peers.includes(each))),
+    );
   }
 
   private hasDiskFailed(node: NodeIndex, { files }: RunningProgram): boolean {

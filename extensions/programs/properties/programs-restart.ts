@@ -118,10 +118,9 @@ export const programsRestart: PropertyFamily<ProcessTypes> = {
   // The monitor also judges exits for `no-crash`, which every run checks.
   isAlwaysOn: true,
   monitor(view, report, selected) {
-    const exits = new ExitJudge(view, report);
-    if (selected.has(PROGRAMS_RESTART)) return new RestartMonitor(view, report, exits);
+    if (selected.has(PROGRAMS_RESTART)) return new RestartMonitor(view, report);
     const passive = { ...report, neverStarts: () => {}, wakeAt: () => {} };
-    return Object.assign(new RestartMonitor(view, passive, exits), { overtime: (end: Micros) => end });
+    return Object.assign(new RestartMonitor(view, passive), { overtime: (end: Micros) => end });
   },
 };
 
@@ -141,9 +140,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   /** Whether `overtime` has scheduled `wait`, which it does at most once. */
   private hasWaited = false;
 
-  constructor(view: WorldView<ProcessTypes>, report: Reporter, exits: ExitJudge) {
-    this.parts = [exits];
-    this.exits = exits;
+  constructor(view: WorldView<ProcessTypes>, report: Reporter) {
+    this.exits = new ExitJudge(view, report, this.contacts);
+    this.parts = [this.exits];
     this.view = view;
     this.report = report;
     this.wait = new RecoveryWait(view, report, {

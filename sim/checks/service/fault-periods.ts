@@ -11,6 +11,8 @@ import type { ClientTerms, Span } from './client-waits.ts';
 export interface FaultPeriod extends Span {
   /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
   readonly name: string;
+  /** The nodes that it names. A partition and a fault of a mock name none. */
+  readonly nodes: readonly string[];
 }
 
 interface OpenPeriod extends FaultPeriod {
@@ -80,10 +82,14 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
     const name = `${key} ${nodes.join(' → ')}`.trimEnd();
     const [node = ''] = nodes;
     if (STOPPING.has(key)) {
-      const period = this.begin(name, this.down.has(node) ? Infinity : now);
+      const period = this.begin(name, this.down.has(node) ? Infinity : now, nodes);
       this.stopping.set(node, [...(this.stopping.get(node) ?? []), period]);
-    } else if (INSTANT.has(key)) this.begin(name, now);
-    else this.active.set(fault, this.begin(name, now + (('for' in fault ? fault.for : null) ?? Infinity)));
+    } else if (INSTANT.has(key)) this.begin(name, now, nodes);
+    else
+      this.active.set(
+        fault,
+        this.begin(name, now + (('for' in fault ? fault.for : null) ?? Infinity), nodes),
+      );
   }
 
   onStop(node: NodeIndex): void {
@@ -100,8 +106,8 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
     this.stopping.delete(name);
   }
 
-  private begin(name: string, until: Micros): OpenPeriod {
-    const period = { name, from: this.view.now, until };
+  private begin(name: string, until: Micros, nodes: readonly string[] = []): OpenPeriod {
+    const period = { name, nodes, from: this.view.now, until };
     this.all.push(period);
     return period;
   }

@@ -8,7 +8,7 @@ import { endOfSilence } from '../silent-connections.ts';
 import type { Operation } from './operations.ts';
 
 /** The time after a fault in which reconnects, retries and backlogs explain errors. It is the default quiet period. */
-const SETTLING_TIME = 30 * SECOND;
+export const SETTLING_TIME = 30 * SECOND;
 
 /** Follows the faults of a run and their consequences, to tell which errors they can explain. */
 export class FaultAftermath implements Monitor<ProcessTypes> {
