@@ -121,8 +121,8 @@ export type { Variation } from './debugging/explain/variation.ts';
 // The service that clients received in a run.
 export { ANY_CLIENT, lengthOf } from './checks/service/client-waits.ts';
 export { FaultPeriods } from './checks/service/fault-periods.ts';
-export { withoutRestarts } from './primitives/plan/later-restarts.ts';
-export type { LaterRestarts } from './primitives/plan/later-restarts.ts';
+export { withoutFaults } from './primitives/plan/omitted-faults.ts';
+export type { OmittedFaults } from './primitives/plan/omitted-faults.ts';
 export { clientObserver } from './checks/service/client-observer.ts';
 export type { ClientTerms, Span } from './checks/service/client-waits.ts';
 export type { ClientWait } from './runs/results/client-wait.ts';

@@ -3,11 +3,11 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { decidingOutcome, mayOmitRestarts } from '../../runner/run/without-restarts.ts';
+import { decidingOutcome, mayOmitFaults } from '../../runner/run/without-faults.ts';
 import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
 import { formOf, observerOf, causesOfDifference } from '../../runner/system/system-run.ts';
-import { ImpureProcessError, withoutRestarts } from '../../sim/index.ts';
+import { ImpureProcessError, withoutFaults } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
 import { NO_CHANGES } from './system-subject.ts';
 import type { DrawnInputs, SystemSubject, GateTest } from './system-subject.ts';
@@ -42,7 +42,7 @@ export async function definedSubject(
   };
   const outcomeOf = async (input: SystemInput) =>
     decidingOutcome(await observe(input), (omitted) =>
-      drawn === undefined && mayOmitRestarts(system) ? observe(withoutRestarts(input, omitted)) : undefined,
+      drawn === undefined && mayOmitFaults(system) ? observe(withoutFaults(input, omitted)) : undefined,
     );
   const withRunner = () => import('./module-of.ts');
   return {

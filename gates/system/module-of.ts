@@ -3,7 +3,7 @@ import type { GateCommand, Seed } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
-import { mayOmitRestarts } from '../../runner/run/without-restarts.ts';
+import { mayOmitFaults } from '../../runner/run/without-faults.ts';
 import { definingModule } from '../../runner/system/defining-module.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { digestOfModule } from '../../runner/system/module-digest.ts';
@@ -35,7 +35,7 @@ export async function reportOfDefined(
 ): Promise<string> {
   const { location, failure } = test;
   // The failed run may differ from the one that the seed generates.
-  const module = await moduleOf(system, seed, drawn || mayOmitRestarts(system) ? undefined : failed);
+  const module = await moduleOf(system, seed, drawn || mayOmitFaults(system) ? undefined : failed);
   const loaded = module ?? withinTest(system, location, UNKNOWN_CODE);
   const smallest = await drawn?.shrink(seed, failed, failure.shrinkMs);
   const opened = {

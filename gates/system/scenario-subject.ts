@@ -6,7 +6,7 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { decidingOutcome } from '../../runner/run/without-restarts.ts';
+import { decidingOutcome } from '../../runner/run/without-faults.ts';
 import type { Outcome, PreparedRun } from '../../runner/backend/simulation-backend.ts';
 import { checkFix } from '../../runner/fix/check-fix.ts';
 import type { TestLocation } from '../test-location.ts';
@@ -60,7 +60,7 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Sy
 
 async function outcomeOf(prepared: PreparedRun): Promise<Outcome> {
   return decidingOutcome(await prepared.run(yieldNow), (omitted) =>
-    prepared.withoutRestarts?.(omitted).run(yieldNow),
+    prepared.withoutFaults?.(omitted).run(yieldNow),
   );
 }
 

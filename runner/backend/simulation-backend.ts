@@ -15,7 +15,7 @@ import type {
   CatalogueEntry,
   AdjustedSetting,
   ClientTerms,
-  LaterRestarts,
+  OmittedFaults,
   Micros,
   ClientWait,
   EventOrder,
@@ -154,14 +154,14 @@ export interface OpenScenario {
   prepare(seed: Seed, quick?: boolean): PreparedRun;
   /**
    * Starts shrinking the failure of this seed. `directory` is the absolute path of the folder that will hold
-   * the shrunk scenario. `omitted` is given if the seed fails only without those restarts. `rerun` has the options
+   * the shrunk scenario. `omitted` is given if the seed fails only without those faults. `rerun` has the options
    * with which the command runs other seeds of this scenario.
    */
   shrink(
     seed: Seed,
     violation: Violation,
     directory: string,
-    omitted?: LaterRestarts,
+    omitted?: OmittedFaults,
     rerun?: readonly string[],
   ): ShrinkSearch;
   /**
@@ -220,9 +220,9 @@ export interface PreparedRun {
   /** After the violation of a conformance rule, returns this run without those rules. Null after any other. */
   withoutRules?(violation: Violation): PreparedRun | null;
   /** Returns this run without some of its restarts. Absent unless the seed alone has chosen the faults of programs. */
-  withoutRestarts?(restarts: LaterRestarts): PreparedRun;
-  /** For a result of `withoutRestarts`: its argument. */
-  readonly omittedRestarts?: LaterRestarts;
+  withoutFaults?(restarts: OmittedFaults): PreparedRun;
+  /** For a result of `withoutFaults`: its argument. */
+  readonly omittedFaults?: OmittedFaults;
   /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */
   goroutinesAt?(at: Micros, yieldNow: YieldNow): Promise<GoroutineSnapshot>;
   /**
@@ -281,8 +281,8 @@ export interface RepeatedRun {
 /** The result of executing a run, with its observations. */
 export interface Outcome extends RunEvidence {
   readonly result: RunResult;
-  /** See `RunFindings.repairingRestarts`. */
-  readonly repairingRestarts?: LaterRestarts;
+  /** See `RunFindings.suspectedFaults`. */
+  readonly suspectedFaults?: OmittedFaults;
   /** Every single observation of each measure. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   /** What operators would have seen. Absent if the system has no operators, or if the run was not watched. */

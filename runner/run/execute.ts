@@ -39,7 +39,7 @@ import type { YieldNow } from '../host/slices.ts';
 import type { Host } from '../host/host.ts';
 import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { viewerCode } from './viewer-code.ts';
-import { endsWorse } from './without-restarts.ts';
+import { endsWorse } from './without-faults.ts';
 import { TraceOutput } from '../files/trace-output.ts';
 import { maskJson } from '../../platform/secrets/secrets.ts';
 
@@ -188,14 +188,14 @@ async function preferredRun(
 
 /**
  * Returns the variant of a run, if it has one. After the violation of a conformance rule, it is the run without such rules.
- * After a pass, it is the run without the restarts that may have hidden a bug.
+ * After a pass, it is the run without the faults that may have hidden a bug.
  */
 function variantOf(
   prepared: PreparedRun,
-  { result: { violation }, repairingRestarts }: Outcome,
+  { result: { violation }, suspectedFaults }: Outcome,
 ): PreparedRun | null {
   if (violation !== null) return prepared.withoutRules?.(violation) ?? null;
-  return (repairingRestarts && prepared.withoutRestarts?.(repairingRestarts)) ?? null;
+  return (suspectedFaults && prepared.withoutFaults?.(suspectedFaults)) ?? null;
 }
 
 function reportOf(

@@ -1,7 +1,7 @@
 import { changesOf } from '../backend/run-request.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import type { Seed } from '../../reports/index.ts';
-import type { LaterRestarts, Violation } from '../../sim/index.ts';
+import type { OmittedFaults, Violation } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
 import type { CandidateResult, ShrinkHelpers } from '../backend/shrink-search.ts';
 import type { OpenScenario, ShrinkSearch } from '../backend/simulation-backend.ts';
@@ -28,7 +28,7 @@ export interface ShrinkSubject {
   readonly seed: Seed;
   readonly violation: Violation;
   readonly directory: string;
-  readonly omitted?: LaterRestarts | undefined;
+  readonly omitted?: OmittedFaults | undefined;
 }
 
 interface Setup {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { isObjective, withoutRestarts } from '../../sim/index.ts';
+import { isObjective, withoutFaults } from '../../sim/index.ts';
 import type { CommonScenario, SystemInput } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
@@ -13,7 +13,7 @@ import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../backen
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
-import { mayOmitRestarts } from '../run/without-restarts.ts';
+import { mayOmitFaults } from '../run/without-faults.ts';
 import { formOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
@@ -167,7 +167,7 @@ export function openSystem(
   const isHandWritten = original !== null && !generated.includes('faults') && failure === null;
   // Faults that a user has written, drawn or stored are run as they are.
   const isUpToSeed = stated === null || (generated.includes('all') && !('faults' in scenario));
-  const omitsRestarts = isUpToSeed && drawn === undefined && mayOmitRestarts(loaded.system);
+  const omitsFaults = isUpToSeed && drawn === undefined && mayOmitFaults(loaded.system);
   // Only the properties of a system with its own form depend on settings.
   const isOwnList = source === 'user' && loaded.system.form !== undefined && 'exercise' in scenario;
   const allNotes = [
@@ -211,18 +211,18 @@ export function openSystem(
         ...differences,
       };
       const whole = runPreferringPromises(loaded, recipe, host, quick);
-      if (!omitsRestarts) return whole;
+      if (!omitsFaults) return whole;
       return {
         ...whole,
-        withoutRestarts: (omittedRestarts) => ({
-          ...systemRun(loaded, { ...recipe, input: withoutRestarts(input, omittedRestarts) }, host, quick),
-          omittedRestarts,
+        withoutFaults: (omittedFaults) => ({
+          ...systemRun(loaded, { ...recipe, input: withoutFaults(input, omittedFaults) }, host, quick),
+          omittedFaults,
         }),
       };
     },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory, omitted, rerun) {
-      const input = withoutRestarts(inputOf(seed), omitted);
+      const input = withoutFaults(inputOf(seed), omitted);
       const failed = { scenario, violation, selected, input, rerun, smallest: drawn?.smallest };
       return systemShrinking(
         loaded,

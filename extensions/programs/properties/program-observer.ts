@@ -2,6 +2,7 @@ import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { backlogs } from './backlog.ts';
 import { caughtRefusals } from './caught-refusals.ts';
 import { programClues } from './clues.ts';
+import { coincidentErrors } from './coincident-errors.ts';
 import { neverListened } from './never-listened.ts';
 import { programAttempts } from './program-attempts.ts';
 import { programRecords } from './program-records.ts';
@@ -18,6 +19,7 @@ export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),
     programAttempts(),
+    coincidentErrors(),
     repairingRestarts(),
     recoveryFindings(),
     unendedOutage(),
@@ -34,8 +36,9 @@ export function programObserver(): RunObserver<ProcessTypes> {
     findings(result) {
       const found = observers.map((each) => each.findings(result));
       const findings = found.flatMap((each) => each.findings ?? []);
-      const [ends, tried, restarts] = found;
-      return { ...ends, ...tried, ...restarts, ...(findings.length > 0 && { findings }) };
+      // A seed gets one second run, and suspected restarts take precedence.
+      const [ends, tried, errors, restarts] = found;
+      return { ...ends, ...tried, ...errors, ...restarts, ...(findings.length > 0 && { findings }) };
     },
   };
 }

@@ -1,6 +1,6 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { FaultPlan, MicrosRange } from '../../primitives/plan/fault-plan.ts';
-import type { LaterRestarts } from '../../primitives/plan/later-restarts.ts';
+import type { OmittedFaults } from '../../primitives/plan/omitted-faults.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
 import type { PropertyInfo, Watch } from '../../checks/property/property.ts';
@@ -106,8 +106,8 @@ export interface RunFindings {
    * hold vacuously. Absent if there were none, or if they are not counted.
    */
   readonly attempts?: readonly Attempts[];
-  /** The injected restarts that may have repaired a stuck program before the final checks. Set only if the run has passed. */
-  readonly repairingRestarts?: LaterRestarts;
+  /** The faults that may have hidden a bug, by repairing it or by excusing its errors. Set only if the run has passed. */
+  readonly suspectedFaults?: OmittedFaults;
 }
 
 /** The starts and exits of one program in a run. */

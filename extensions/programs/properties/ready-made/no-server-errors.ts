@@ -17,7 +17,10 @@ import { defineExcuse } from '../../../../sim/index.ts';
 export const NO_SERVER_ERRORS = 'no-server-errors';
 const ID = NO_SERVER_ERRORS;
 
-/** A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. */
+/**
+ * A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. If no
+ * connection has failed meanwhile, `coincidentErrors` has the run repeated without faults.
+ */
 export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fault' });
 
 /** The property promises nothing after the first fault, but no fault is seen to cause this error. */

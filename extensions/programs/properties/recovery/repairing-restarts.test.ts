@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SECOND, withoutRestarts } from '../../../../sim/index.ts';
+import { SECOND, withoutFaults } from '../../../../sim/index.ts';
 import { ANN } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
 import { repairingRestarts } from './repairing-restarts.ts';
@@ -30,7 +30,7 @@ it.each([
 ])('decides whether to suspect a restart after %s', (_, statuses, isSuspected) => {
   const found = worldWith(statuses).at(9).emit('onFault', CRASH).findings(LIVENESS);
 
-  expect(found.repairingRestarts !== undefined).toBe(isSuspected);
+  expect(found.suspectedFaults !== undefined).toBe(isSuspected);
 });
 
 it('does not suspect a restart that comes right after the fault that explains the failures', () => {
@@ -50,9 +50,9 @@ it('omits a crash that has waited for its trigger, and the later ones, but no ot
     at: 4 * at * SECOND,
     fault,
   }));
-  const { plan } = withoutRestarts(
+  const { plan } = withoutFaults(
     { plan: { faults, requests: [] } },
-    world.findings(LIVENESS).repairingRestarts,
+    world.findings(LIVENESS).suspectedFaults,
   );
 
   expect(plan.faults).toEqual([faults[0], faults[2]]);

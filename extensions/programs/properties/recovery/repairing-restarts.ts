@@ -1,7 +1,7 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type {
   Fault,
-  LaterRestarts,
+  OmittedFaults,
   Micros,
   Monitor,
   ProcessTypes,
@@ -38,14 +38,14 @@ export function repairingRestarts(): RunObserver<ProcessTypes> {
       const checksLiveness = properties.some(
         ({ id, kind }) => kind === 'eventually' && id !== PROGRAMS_RESTART,
       );
-      return violation === null && checksLiveness && watch?.found ? { repairingRestarts: watch.found } : {};
+      return violation === null && checksLiveness && watch?.found ? { suspectedFaults: watch.found } : {};
     },
   };
 }
 
 class RestartWatch implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
-  found: LaterRestarts | null = null;
+  found: OmittedFaults | null = null;
   private readonly view: WorldView<ProcessTypes>;
   private readonly periods: ProgramFaultPeriods;
   /** By the node and kind of the requests, and then by the kind of their responses. */
@@ -72,7 +72,8 @@ class RestartWatch implements Monitor<ProcessTypes> {
 
   onFault(fault: Fault, hasEnded: boolean): void {
     if (hasEnded || fault.kind !== 'crash' || this.found !== null) return;
-    if (this.looksStuck()) this.found = { from: this.view.now, armedAt: [...this.armed.values()] };
+    if (this.looksStuck())
+      this.found = { kind: 'restarts', from: this.view.now, armedAt: [...this.armed.values()] };
     this.armed.delete(fault);
     // A call ends with its program.
     for (const each of this.open)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decidingOutcome } from './without-restarts.ts';
+import { decidingOutcome } from './without-faults.ts';
 
 const passed = { violation: null, properties: [{ id: 'answers' }] };
 const OUTCOMES = {
@@ -17,7 +17,7 @@ it.each([
   ['undecided', 'violated', 'second'],
 ] as const)('of the outcomes %s and %s, the %s decides the seed', async (first, second, expected) => {
   const { name } = await decidingOutcome(
-    { ...OUTCOMES[first], name: 'first', repairingRestarts: { from: 0, armedAt: [] } },
+    { ...OUTCOMES[first], name: 'first', suspectedFaults: { kind: 'all' } },
     () => Promise.resolve({ ...OUTCOMES[second], name: 'second' }),
   );
 
