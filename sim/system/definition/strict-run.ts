@@ -64,13 +64,14 @@ function strictProcess<T extends ProcessTypes>(
   process: Process<T>,
   { node, names, freeze, observe }: PurityContext,
 ): NamedProcess<T> {
-  /** Runs a step with the purity checks. `when` describes the event for error messages. */
-  const runChecked = (when: () => string, step: () => T['State']): T['State'] => {
+  /** Runs a step with the purity checks. `when` describes the event for error messages, and `given` has its arguments. */
+  const runChecked = (when: () => string, given: unknown, step: () => T['State']): T['State'] => {
     const found: { call: ImpureCall | null } = { call: null };
     try {
       const state = observe(step, (call) => {
         found.call ??= call;
       });
+      freeze.expectSameBytes([given, state]);
       if (found.call === null) return freeze.of(state);
     } catch (error) {
       if (isFrozenWrite(error)) throw mutationError(node, when(), error);
@@ -83,11 +84,13 @@ function strictProcess<T extends ProcessTypes>(
     start: (self, disk, incarnation, now, out) =>
       runChecked(
         () => 'starts',
+        disk,
         () => process.start(self, freeze.of(disk), incarnation, now, new FreezingOutbox(out, freeze)),
       ),
     step: (state, input, now, out) =>
       runChecked(
         () => describeInput(input, process.timers, names),
+        [state, input],
         () => process.step(state, freeze.of(input), now, new FreezingOutbox(out, freeze)),
       ),
   };
