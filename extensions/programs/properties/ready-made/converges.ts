@@ -23,6 +23,7 @@ import {
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
+import { singleServer } from './single-server.ts';
 import { storeWorkload } from './store-workload.ts';
 import type { StoreWorkloadOptions } from './store-workload.ts';
 import { QuietPeriod, QuietTimer } from './timing.ts';
@@ -191,6 +192,7 @@ function sameResponsesMonitor(
     if (new Set([...byNode.values()].map(contentOf)).size > 1) wait.begin();
   };
   return {
+    parts: read.host === undefined ? [] : [singleServer(view, report, ID, read.host)],
     ...trackOperations(view, (operation) => {
       const readFields = read.fieldsOf(operation.request);
       if (readFields !== null) {

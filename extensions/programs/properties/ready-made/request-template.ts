@@ -62,6 +62,11 @@ export class RequestTemplate {
     return this;
   }
 
+  /** The host that its URL names, if any. */
+  get host(): string | undefined {
+    return 'url' in this.request ? /^\w+:\/\/([^/:?#]+)/.exec(this.request.url)?.[1] : undefined;
+  }
+
   /** Returns the request with its placeholders replaced by the given values. */
   with(fields: Fields): unknown {
     const filled = this.text.replace(
