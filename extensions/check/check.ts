@@ -174,6 +174,12 @@ async function searched(
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
+    const omissions = [
+      ...dispatcher.lateWrites,
+      ...search.background.unreadDatabases.map(
+        (name) => `the data of ${name} is not compared: check a system in which it has no replicas`,
+      ),
+    ];
     return {
       system: loaded.path,
       source,
@@ -186,8 +192,8 @@ async function searched(
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],
       missingHosts: dispatcher.missingHosts,
-      notes: dispatcher.lateWrites,
-      omissions: dispatcher.lateWrites,
+      notes: omissions,
+      omissions,
       experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
       isInterrupted: interrupt.pressed(),

@@ -7,7 +7,7 @@ import { runProbe } from '../experiments/probes/run-probe.ts';
 import { backgroundTables, survey } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
-import { MINUTE } from '../../../sim/index.ts';
+import { MINUTE, isSettling } from '../../../sim/index.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import { attributeError } from '../../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
@@ -149,12 +149,19 @@ export class CheckWorker {
         return { steps: recorder.steps, endsAt: Math.ceil(lab.scheduler.program.kernel.milliseconds) };
       }
       case 'background': {
-        const opaque = serverNodes(this.loaded.system)
-          .filter((node) => !isService(node) && lab.stores.get(node.name) === undefined)
-          .map(({ name }) => `node ${name}`);
+        const opaque = serverNodes(this.loaded.system).filter(
+          (node) => !isService(node) && lab.stores.get(node.name) === undefined,
+        );
         return {
           tables: await backgroundTables(lab, task.state),
-          uncompared: [...lab.stores.uncompared, ...opaque],
+          uncompared: [...lab.stores.uncompared, ...opaque.map(({ name }) => `node ${name}`)],
+          // Proxies and Sentinels hold no data.
+          unreadDatabases: opaque
+            .filter(
+              ({ process }) =>
+                'testServer' in process || (isSettling(process) && process.invariants !== undefined),
+            )
+            .map(({ name }) => name),
         };
       }
       case 'survey':

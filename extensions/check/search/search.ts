@@ -48,7 +48,7 @@ export class Search {
   readonly results: Results;
   readonly dispatcher: Dispatcher;
   /** The tables that the service changes on its own, and what holds data and cannot be compared. */
-  background: Tasks['background']['result'] = { tables: [], uncompared: [] };
+  background: Tasks['background']['result'] = { tables: [], uncompared: [], unreadDatabases: [] };
   private readonly settings: SearchSettings;
   /** The probes that are left to the other shards. */
   private readonly ofOtherShards: PlannedProbe[] = [];

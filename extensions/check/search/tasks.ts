@@ -20,7 +20,12 @@ export interface Tasks {
   /** Finds the tables that change without requests, and names what holds data and cannot be compared. */
   readonly background: {
     readonly given: { readonly state: Snapshot };
-    readonly result: { readonly tables: readonly string[]; readonly uncompared: readonly string[] };
+    readonly result: {
+      readonly tables: readonly string[];
+      readonly uncompared: readonly string[];
+      /** The database nodes that cannot be read, because they replicate. */
+      readonly unreadDatabases: readonly string[];
+    };
   };
   readonly survey: {
     readonly given: {

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { Long, MongoClient } from 'mongodb';
 
-const isFixed = process.env.FIXED === 'yes';
+const isFixed = process.env.FIXED !== 'no';
 const client = await MongoClient.connect('mongodb://localhost/shop');
 const [users, accounts] = ['users', 'accounts'].map((name) => client.db().collection(name));
 if (isFixed) await users.createIndex({ email: 1 }, { unique: true });
@@ -9,6 +9,16 @@ if (isFixed) await users.createIndex({ email: 1 }, { unique: true });
 async function move(session) {
   await accounts.updateOne({ _id: 1 }, { $inc: { balance: -10 } }, { session });
   await accounts.updateOne({ _id: 2 }, { $inc: { balance: 10 } }, { session });
+}
+
+async function moveInTransaction() {
+  if (process.env.FIXED === 'yes') return client.withSession((session) => session.withTransaction(move));
+  // An error leaves this transaction open.
+  const session = client.startSession();
+  session.startTransaction();
+  await move(session);
+  await session.commitTransaction();
+  return session.endSession();
 }
 
 const routes = {
@@ -28,7 +38,7 @@ const routes = {
   async '/transfers'() {
     // Restored documents must keep their types.
     if ((await accounts.countDocuments({ balance: { $type: 'long' } })) !== 2) return 400;
-    await (isFixed ? client.withSession((session) => session.withTransaction(move)) : move());
+    await (isFixed ? moveInTransaction() : move());
     return 200;
   },
 };

@@ -86,6 +86,7 @@ export interface Checked {
   readonly minor: readonly { readonly id: string }[];
   readonly accepted: readonly string[];
   readonly unproven: readonly string[];
+  readonly notes: readonly string[];
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly { readonly route: string; readonly reason: string }[];
   readonly probes: { readonly done: number; readonly left: number };

@@ -163,10 +163,12 @@ export class Experiment {
     await this.finish(aftermath);
     const actors = [...this.actors.keys()];
     const current = actors.filter(({ isOver }) => !isOver);
-    const hasOpenTransaction = lab.traffic.hasTransaction(current);
+    const holdsConnection = lab.traffic.hasTransaction(current);
     const crash = lab.takeCrash();
-    const isStuck = hasOpenTransaction || current.some(({ status }) => status === NO_RESPONSE);
+    const isStuck = holdsConnection || current.some(({ status }) => status === NO_RESPONSE);
     const wasKilled = current.some(({ calls }) => calls.some(({ fault }) => fault === 'kill-after'));
+    const hasOpenTransaction =
+      holdsConnection || (!wasKilled && crash === null && current.some(leavesSessionOpen));
     for (const actor of actors) actor.isOver = true;
     if (isStuck || wasKilled || crash !== null || lab.isDown) {
       this.wasRestarted = true;
@@ -188,4 +190,12 @@ export class Experiment {
       wasRestarted: this.wasRestarted,
     };
   }
+}
+
+/** Whether a request has left a transaction of MongoDB open. That belongs to no connection, and an error aborts it. */
+function leavesSessionOpen({ calls }: Actor): boolean {
+  const last = calls.findLast(
+    ({ server, isInTransaction, ends }) => server === 'mongodb' && (isInTransaction || ends !== undefined),
+  );
+  return last !== undefined && last.ends === undefined && !last.isError;
 }

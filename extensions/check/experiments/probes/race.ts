@@ -1,4 +1,4 @@
-import { TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
+import { NOT_FOUND, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import { InconclusiveExperiment } from '../lab/lab-error.ts';
@@ -37,7 +37,11 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   // The data of A may have used up a quota of B. Any other limit shows in the probes of B's own route.
   if (B === null) return { ...skipAsFailingAlone(run.subject('B'), TOO_MANY_REQUESTS), isInapplicable: true };
   if (!isSuccess(B.statuses.B))
-    return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
+    return {
+      ...skipAsFailingAlone(run.subject('B'), B.statuses.B),
+      isInapplicable: true,
+      ...(B.statuses.B === NOT_FOUND && callsOf(B, 'B').length === 0 && { lacksRoute: true }),
+    };
   const AB = await run.sequence('A', 'B');
   if (run.probe.needsCompetition === true && !dependsOnA(B, AB))
     return { skipped: null, isInapplicable: true };

@@ -6,6 +6,8 @@ const SEPARATE_COPIES =
   'they had their experiments on separate copies of the databases: run the test files one at a time';
 const SEPARATE_PASSES =
   'they had their experiments in different runs of the tests: add a test that calls both';
+const SEPARATE_APPLICATIONS =
+  'the application of one lacks the other: add a test that calls both in one application';
 
 /** The requests of a route that have one footprint, and where they were surveyed. */
 interface Surveyed {
@@ -26,6 +28,8 @@ export class RoutePairs {
   private readonly surveyed = new Map<string, Surveyed>();
   /** The numbers of the workspaces, which stand for them so that their data can be freed after a pass. */
   private readonly numbers = new WeakMap<object, number>();
+  /** For each pair whose race has begun, whether some application has had both routes. */
+  private readonly hasBoth = new Map<string, boolean>();
   private workspaceCount = 0;
   private pass = 0;
 
@@ -39,13 +43,20 @@ export class RoutePairs {
         if (a.route >= b.route || conflicts(a.footprint, b.footprint).length === 0) continue;
         const routes = [a.route, b.route] as const;
         const key = routes.join('\n');
-        if (overlap(a.workspaces, b.workspaces)) raced.add(key);
+        if (this.hasBoth.get(key) === false) missing.set(key, { routes, reason: SEPARATE_APPLICATIONS });
+        else if (overlap(a.workspaces, b.workspaces)) raced.add(key);
         else if (overlap(a.passes, b.passes)) missing.set(key, { routes, reason: SEPARATE_COPIES });
         else if (!missing.has(key)) missing.set(key, { routes, reason: SEPARATE_PASSES });
       }
     return [...missing]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .flatMap(([key, pair]) => (raced.has(key) ? [] : pair));
+  }
+
+  /** Notes that a race of these routes has begun, and whether its application lacked one of them. */
+  tried(routes: readonly string[], lacksRoute: boolean): void {
+    const key = routes.toSorted().join('\n');
+    this.hasBoth.set(key, this.hasBoth.get(key) === true || !lacksRoute);
   }
 
   beginPass(): void {
