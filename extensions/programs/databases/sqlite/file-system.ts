@@ -357,7 +357,7 @@ export class FileSystem {
 
   private sync(file: OpenFile): number {
     try {
-      this.files.syncNow(file.path, this.files.inodeOf('fsync', file.descriptor));
+      this.files.syncNow(file.path, this.files.inodeOf('fsync', file.descriptor), 'all', file.descriptor);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EIO') return IO.sync;
       throw error;

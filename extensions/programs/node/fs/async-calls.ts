@@ -62,6 +62,6 @@ async function syncAsync(descriptor: number, scope: SyncScope): Promise<void> {
     Object.assign(resolveDescriptor, { use: 'none', target: descriptor } as const),
   );
   await new Promise<void>((resolve, reject) => {
-    files.sync(file, node, scope, (error) => (error === null ? resolve() : reject(error)));
+    files.sync(file, node, scope, descriptor, (error) => (error === null ? resolve() : reject(error)));
   });
 }

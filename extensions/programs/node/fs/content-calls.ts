@@ -63,7 +63,12 @@ function writeBytes(descriptor: number, data: Uint8Array, position: number | nul
 }
 
 function fsyncNow(descriptor: number, scope: SyncScope = 'all'): void {
-  files().syncNow(files().pathOf('fsync', descriptor), files().inodeOf('fsync', descriptor), scope);
+  files().syncNow(
+    files().pathOf('fsync', descriptor),
+    files().inodeOf('fsync', descriptor),
+    scope,
+    descriptor,
+  );
 }
 
 function readAll(descriptor: number): Buffer {

@@ -58,3 +58,16 @@ it('syncs the data once the fault is over', async () => {
     expect(await world.call('app', 'read', 'data')).toBe('oNEW');
   });
 });
+
+it('reports a failure once to each descriptor that was open, and to none that is opened later', async () => {
+  await simulate(1, async (world) => {
+    const call = (...values: unknown[]) => world.call('app', 'call', ...values);
+    const file = await withUnsyncedData(world);
+    const other = await call('open', 'data', 'r+');
+    expect(await call('fsync', file)).toBe('EIO');
+    const later = await call('open', 'data', 'r+');
+    expect(await call('fsync', other)).toBe('EIO');
+    expect(await call('fsync', other)).toBeNull();
+    expect(await call('fsync', later)).toBeNull();
+  });
+});

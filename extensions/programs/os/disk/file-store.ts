@@ -2,6 +2,7 @@ import type { Micros, MicrosRange, TracedAction } from '../../../../sim/index.ts
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { FileAction } from './file-action.ts';
 import type { SyncScope } from './journal.ts';
+import { SyncErrors } from './sync-errors.ts';
 import { Timeline } from './timeline.ts';
 import type { Change, Volume } from './volume.ts';
 
@@ -15,6 +16,8 @@ export abstract class FileStore {
   readonly name: string | null;
   /** Orders the calls of all programs that use the store; null while only one program uses it. */
   timeline: Timeline | null;
+
+  readonly syncErrors = new SyncErrors();
 
   /** The value of `clock` when a write last found no room, or null. */
   ranOutAt: Micros | null = null;

@@ -18,6 +18,7 @@ import { MAY, isPermitted } from './permissions.ts';
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
   fsConstants;
 const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
+import type { SyncErrorCursor } from './sync-errors.ts';
 
 /** The lowest descriptor for an opened file. Descriptors 0 to 2 are the standard streams. */
 const FIRST_DESCRIPTOR = 3;
@@ -25,7 +26,7 @@ const FIRST_DESCRIPTOR = 3;
 const BLOCK_BYTES = 4096;
 
 /** A file or folder that a program has open. */
-interface OpenFile {
+interface OpenFile extends SyncErrorCursor {
   /** The path with which the program opened the file. */
   readonly path: string;
   readonly store: FileStore;
@@ -142,9 +143,10 @@ export class Files {
       store.change({ kind: 'truncate', node: opened.id, size: 0 });
       this.report('empty', path);
     }
+    const reportedFailures = store.syncErrors.countOf(opened.id);
     let descriptor = FIRST_DESCRIPTOR;
     while (this.open.has(descriptor)) descriptor += 1;
-    this.open.set(descriptor, { path, store, node: opened, flags, position: 0 });
+    this.open.set(descriptor, { path, store, node: opened, flags, position: 0, reportedFailures });
     return descriptor;
   }
 
@@ -220,11 +222,11 @@ export class Files {
   }
 
   /** Syncs an inode, blocking the program. @throws `EIO` if a fault makes the sync fail */
-  syncNow(file: string, node: Inode, scope: SyncScope = 'all'): void {
+  syncNow(file: string, node: Inode, scope: SyncScope = 'all', descriptor = -1): void {
     const { kernel } = program();
     const store = this.storeOf(node);
     if (this.isTraced) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
-    const fails = store.failsSyncOf(node.id);
+    const fails = store.syncErrors.mustFail(node.id, store.failsSyncOf(node.id), this.open.get(descriptor));
     store.syncNow(node.id, scope);
     crashAt('save');
     if (fails) throw this.syncFailure(file, scope);
@@ -233,11 +235,17 @@ export class Files {
   }
 
   /** Syncs an inode in the background. `done` gets `EIO` if a fault makes the sync fail, and otherwise null. */
-  sync(file: string, node: Inode, scope: SyncScope, done: (error: Error | null) => void): void {
+  sync(
+    file: string,
+    node: Inode,
+    scope: SyncScope,
+    descriptor: number,
+    done: (error: Error | null) => void,
+  ): void {
     const { kernel } = program();
     const store = this.storeOf(node);
     kernel.note({ kind: 'fsync', file } satisfies SyncNote);
-    const fails = store.failsSyncOf(node.id);
+    const fails = store.syncErrors.mustFail(node.id, store.failsSyncOf(node.id), this.open.get(descriptor));
     const finish = (): void => {
       if (!fails) kernel.note({ kind: 'fsync-done', file } satisfies SyncNote);
       done(fails ? this.syncFailure(file, scope) : null);

@@ -107,7 +107,9 @@ export class DiskFile extends Description {
     const { running, mappings } = this.owner;
     return (done) => {
       mappings.writeBack(this.node);
-      running.files.sync(this.path, this.node, scope, (error) => done(error === null ? 0 : errnoOf(error)));
+      running.files.sync(this.path, this.node, scope, this.handle, (error) =>
+        done(error === null ? 0 : errnoOf(error)),
+      );
       // A sync that fails has discarded data.
       if (running.kernel.out.disk.failsSyncs === true) mappings.refresh(this.node, 0, this.size);
     };
