@@ -116,13 +116,6 @@ const WARNINGS: Record<string, Case> = {
       "...serviceOf(httpService({ faults: [], webhooks: 'http://hooks/', routes: { 'GET /': ({ webhook }) => (webhook({}), { status: 200 }) } }), { hooks: program('./app.mjs') })",
     says: 'the webhooks of app are dropped',
   },
-  'a replicated Redis that syncs every second': {
-    wrong:
-      "...serviceOf(program('./app.mjs'), { db: redis({ appendOnly: 'everysec' }), copy: redis({ replicaOf: 'db' }) })",
-    right:
-      "...serviceOf(program('./app.mjs'), { db: redis({ appendOnly: 'always' }), copy: redis({ replicaOf: 'db' }) })",
-    says: 'the Redis db loses no unsynced data',
-  },
   "a scenario's network that drops the system's order": {
     wrong: "...machines, network: { order: 'fifo' }",
     scenario: [

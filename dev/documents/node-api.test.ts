@@ -40,7 +40,7 @@ These modules are available: ${listed(simulatedModules())}.
 
 Importing something that is refused is harmless. Calling it ends the run with exit code 3, and the error has its name.
 
-Where a simulated object lacks the member, it is \`undefined\`, so a program that tests for it takes its fallback. The report then has a warning. If the program fails because it relies on the member, the run ends with exit code 3.
+Where a simulated object lacks the member, it is \`undefined\`, so a program that tests for it takes its fallback. The result is then incomplete, unless the option \`tolerate\` names the member. If the program fails because it relies on the member, the run ends with exit code 3.
 
 ${tableOf(
   ['module', 'instead'],

@@ -39,7 +39,7 @@ import { tty } from './process/tty.ts';
 import { v8 } from './process/v8.ts';
 import { simulatedTls } from './tls/tls.ts';
 import { unsupportedModule } from './unsupported/modules.ts';
-import { unsupportedFunction } from './unsupported/unsupported.ts';
+import { reportUnsimulated, unsupportedFunction } from './unsupported/unsupported.ts';
 import { CompressionStream, DecompressionStream } from './zlib/compression-streams.ts';
 import { zlibModule } from './zlib/zlib.ts';
 import querystring from 'node:querystring';
@@ -296,7 +296,8 @@ function createModuleModule(require: Require): object {
     register: registerHooksModule,
     registerHooks: unsupportedFunction('module.registerHooks', HOOKS_HINT),
     stripTypeScriptTypes: Reflect.get(real, 'stripTypeScriptTypes') as unknown,
-    syncBuiltinESMExports() {},
+    syncBuiltinESMExports: () =>
+      reportUnsimulated('module.syncBuiltinESMExports', 'Named imports keep their values.'),
     wrap: (text: string) => WRAPPER.join(text),
     wrapper: WRAPPER,
   });

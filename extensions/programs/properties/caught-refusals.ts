@@ -4,6 +4,10 @@ import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
 import type { AddonNote } from '../runtime/addons/load-addon.ts';
 import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
+import { programOf } from '../runtime/program-states.ts';
+import { isTolerated } from '../runtime/tolerated-errors.ts';
+import { doubt } from '../../../sim/checks/property/obligations.ts';
+import type { Audit } from '../../../sim/runs/results/audit.ts';
 
 type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
 
@@ -32,6 +36,7 @@ export function caughtRefusals(): RunObserver<ProcessTypes> {
           const name = view.name(node);
           const [event, hint] = describe(note);
           const text = `${name} ${event}`;
+          if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return;
           findings.set(text, { kind: note.kind, subjects: [name], text, remedy: hint });
         },
       }),
@@ -39,6 +44,23 @@ export function caughtRefusals(): RunObserver<ProcessTypes> {
     findings: () => (findings.size === 0 ? {} : { findings: [...findings.values()] }),
   };
 }
+
+/**
+ * Doubts a program that has continued without something which it has on a real machine, because it has then run other
+ * code. A command may be missing there too.
+ */
+export const refusalAudit: Audit = {
+  results: (_result, findings) =>
+    findings
+      .filter(({ kind }) => KINDS.has(kind) && kind !== 'command-missing')
+      .map(({ subjects: [node], text }) =>
+        doubt(
+          `what ${node} does on a real machine`,
+          `because ${text}`,
+          "If it behaves in the same way without that, name it in the program's option tolerate.",
+        ),
+      ),
+};
 
 /** What has happened, as a phrase that follows the node's name, and a hint. */
 function describe(note: RefusalNote): readonly [event: string, hint: string] {

@@ -6,6 +6,8 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { recordQuery } from '../shared/query-outcomes.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
+import type { UnsyncedWrites } from '../shared/kept-writes.ts';
+import { MAY_CHANGE_SYNCS, findUnsyncedWrites } from './unsynced-writes.ts';
 import { allowLogin } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
@@ -42,6 +44,8 @@ export interface Database {
   readonly watched: WatchedRows;
   /** The number of transactions that clients have begun. */
   transactions: number;
+  /** Set once it has had settings with which it does not sync each commit. */
+  unsynced: UnsyncedWrites | null;
 }
 
 const OTHER_DATABASES = `select schema_name as name from information_schema.schemata
@@ -112,6 +116,8 @@ export class MariaMachine {
         this.enqueue(async () => {
           if (user !== undefined) await allowLogin(this.adminSession, user);
           if (client.connection !== null) await rounds.send(client.connection, passed);
+          if (MAY_CHANGE_SYNCS.test(statement ?? ''))
+            database.unsynced ??= await findUnsyncedWrites(this.adminSession);
         });
       }
     };

@@ -18,6 +18,7 @@ import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
 import { checkInvariantQueries } from '../shared/invariant-queries.ts';
+import { doubtKeptWrites } from '../shared/kept-writes.ts';
 import { MARIADB } from '../shared/sql-tokens.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
@@ -118,7 +119,13 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     if (database === null) {
       running.get(program.name)?.database.server.end();
       const watched = new WatchedRows({ state, invariants });
-      database = { name, server: await template.server(), watched, transactions: 0 };
+      database = {
+        name,
+        server: await template.server(),
+        watched,
+        transactions: 0,
+        unsynced: template.unsynced,
+      };
     }
     running.set(program.name, { database, disk: program.files.disk });
     const adminSession = await startServer(database.server, nextRoundInput(program), template.folder);
@@ -156,6 +163,10 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
         };
         // This must precede `powerOn`, which enters the node in `running`.
         const recovers = dataOf(program) !== null;
+        const unsynced = dataOf(program)?.unsynced ?? null;
+        // A killed program keeps its disk.
+        if (unsynced !== null && running.get(program.name)?.disk !== program.files.disk)
+          doubtKeptWrites(unsynced);
         runRealWork(() => powerOn(template, program)).then(
           (machine) => {
             const { kernel } = program;

@@ -13,6 +13,8 @@ import { AdminSession } from './admin-session.ts';
 import { ServerProcess } from '../shared/server/server-process.ts';
 import { startServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
+import { findUnsyncedWrites } from './unsynced-writes.ts';
+import type { UnsyncedWrites } from '../shared/kept-writes.ts';
 
 /** The database name, schema files and migration from which a template is built. */
 export interface Setup {
@@ -23,20 +25,23 @@ export interface Setup {
 
 const ER_NO_SUCH_USER = 1449;
 
-type TemplateData = Pick<Template, 'folder' | 'migrated'>;
+type TemplateData = Pick<Template, 'folder' | 'migrated' | 'unsynced'>;
 
 /** An initialized MariaDB data directory, of which each run gets a copy. */
 export class Template {
   readonly folder: string;
   /** A digest of the migration command's requests. Empty if there is no migration. */
   readonly migrated: string;
+  /** Set if it has a table whose writes are not synced. */
+  readonly unsynced: UnsyncedWrites | null;
   private readonly supervisor: ServerSupervisor;
   private started = 0;
 
-  private constructor(supervisor: ServerSupervisor, { folder, migrated }: TemplateData) {
+  private constructor(supervisor: ServerSupervisor, { folder, migrated, unsynced }: TemplateData) {
     this.supervisor = supervisor;
     this.folder = folder;
     this.migrated = migrated;
+    this.unsynced = unsynced;
   }
 
   /**
@@ -88,9 +93,12 @@ async function buildTemplate(
     const target = new MariadbTarget(server, session, database, supervisor.folder);
     const migrated = migration === null ? '' : await runMigration(migration, target);
     await createMissingDefiners(session);
+    // A global setting does not outlast this server.
+    await session.execute('set global innodb_flush_log_at_trx_commit = default');
+    const unsynced = await findUnsyncedWrites(session);
     await session.execute('set global innodb_fast_shutdown = 0');
     await server.shutDown(() => session.send('shutdown'));
-    return { folder: server.folder, migrated };
+    return { folder: server.folder, migrated, unsynced };
   } catch (error) {
     const explained = server.explainError(error);
     server.end();

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { accessOf, formatMongoMessage, commandAction } from './commands.ts';
+import { accessOf, formatMongoMessage, commandAction, skipsJournal } from './commands.ts';
 import { MessageReader, bson, encodeCommand, expectsResponse, parseMessage } from './protocol.ts';
 import type { Document } from './protocol.ts';
 
@@ -99,4 +99,14 @@ it.each([
 
 it('takes at least a header from a stream, whatever length that states', () => {
   expect(new MessageReader().frames(Buffer.alloc(32)).map(({ length }) => length)).toEqual([16, 16]);
+});
+
+it.each([
+  [undefined, false],
+  [{ w: 'majority' }, false],
+  [{ w: 1, j: true }, false],
+  [{ w: 1 }, true],
+  [{ w: 0 }, true],
+])('knows whether the write concern %j skips the journal', (writeConcern, expected) => {
+  expect(skipsJournal({ insert: 'items', writeConcern })).toBe(expected);
 });

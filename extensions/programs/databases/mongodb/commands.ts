@@ -27,6 +27,12 @@ export function accessOf(command: Document): 'read' | 'write' | null {
   return WRITES.has(name) && !name.startsWith('create') ? 'write' : null;
 }
 
+/** Whether a command is a write that asks to be acknowledged before the journal is synced. The default, `majority`, waits. */
+export function skipsJournal(command: Document): boolean {
+  const { w, j } = Object(command['writeConcern']) as Document;
+  return isWrite(command) && w !== undefined && w !== 'majority' && j !== true;
+}
+
 /** Whether a command commits or aborts a transaction. */
 export function endsTransaction(command: Document): boolean {
   return ENDS.has(nameOf(command));

@@ -4,11 +4,12 @@ import { EmptyTables } from '../shared/empty-tables.ts';
 import type { QueriedTables } from '../shared/empty-tables.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, UnavailableResult } from '../shared/invariants.ts';
+import type { UnsyncedWrites } from '../shared/kept-writes.ts';
 import { recordQuery } from '../shared/query-outcomes.ts';
 import type { ServerProtocol, ConnectionTap } from '../shared/server/network-bridge.ts';
 import { MAX_TICK, clockOf } from '../shared/server/server-process.ts';
 import type { AdminClient } from './admin-client.ts';
-import { isWrite, commandAction } from './commands.ts';
+import { isWrite, commandAction, skipsJournal } from './commands.ts';
 import { MessageReader } from './protocol.ts';
 import type { Document } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
@@ -28,6 +29,11 @@ const QUERY_TIMEOUT = 50_000;
 const RETRY_INTERVAL = 500_000;
 const MAX_STATE_DOCUMENTS = 100_000;
 
+const UNJOURNALED: UnsyncedWrites = {
+  cause: 'a write concern did not wait for the journal',
+  remedy: "Use w: 'majority', or j: true.",
+};
+
 const NO_PRIMARY = 'no member was the primary';
 
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
@@ -38,6 +44,7 @@ export class MongoMemberProtocol implements ServerProtocol {
    */
   readonly tick = MAX_TICK;
   state: unknown;
+  unsynced: UnsyncedWrites | undefined;
   private readonly program: RunningProgram;
   private readonly admin: AdminClient;
   private readonly watched: WatchedCollections;
@@ -65,6 +72,7 @@ export class MongoMemberProtocol implements ServerProtocol {
       fromClient: (data) => {
         const commands = requests.take(data).map(({ body }) => body);
         command = commands.at(-1) ?? command;
+        if (commands.some(skipsJournal)) this.unsynced = UNJOURNALED;
         this.isStale ||= [command, ...commands].some(isWrite);
       },
       fromServer: (data) => {

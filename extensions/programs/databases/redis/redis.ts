@@ -19,9 +19,6 @@ import { RedisServerFactory } from './server.ts';
 import { readSnapshot } from './snapshot.ts';
 import { RedisTestServer } from './test-server.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
-import { warning } from '../../../../sim/checks/property/obligations.ts';
-import type { ObligationResult } from '../../../../sim/index.ts';
 
 /** Options of {@link redis}. */
 export interface RedisOptions {
@@ -111,10 +108,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
       hasAssertions: false,
       start() {
         const program = current();
-        if (replicas || replicaOf !== undefined || isFollowed(program)) {
-          if (appendOnly === 'everysec') recordObligation(keepsUnsyncedData);
-          return nodes.start();
-        }
+        if (replicas || replicaOf !== undefined || isFollowed(program)) return nodes.start();
         const before = running.get(program.name);
         if (appendOnly === false && before?.hasSaved === false && before.observer.unsavedChanges > 0)
           program.kernel.note({
@@ -146,13 +140,4 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     isDatabase: true,
   };
   return node;
-}
-
-function keepsUnsyncedData(node: string): ObligationResult {
-  const reason = 'loses no unsynced data and gets no disk faults, because it takes part in replication';
-  return warning(
-    `the Redis ${node}`,
-    reason,
-    "To test appendOnly: 'everysec', also run the system without replicas.",
-  );
 }

@@ -52,6 +52,11 @@ interface Replication {
   readonly commands: CommandTable;
 }
 
+const EVERY_SECOND = {
+  cause: "it has appendOnly: 'everysec'",
+  remedy: "Use 'always' here, and test 'everysec' in a system without replicas.",
+};
+
 /** Creates the nodes for primaries and replicas, which communicate over the simulated network. */
 export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Replication): ServerNodes {
   let launcher: Launcher | undefined;
@@ -76,10 +81,12 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
     async start(server, program) {
       await server.start(nextRoundInput(program));
       const tap = (): ConnectionTap => commandTap(program, commands);
-      if (Object.keys(state).length === 0) return { tap, state: {} };
+      const unsynced = appendOnly === 'everysec' ? EVERY_SECOND : undefined;
+      if (Object.keys(state).length === 0) return { tap, unsynced, state: {} };
       const observer = new StateObserver(asObservedServer(server), state, commands);
       return {
         tap,
+        unsynced,
         afterRound: () => observer.refresh(),
         get state() {
           return observer.observedState;

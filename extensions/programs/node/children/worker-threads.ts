@@ -7,7 +7,7 @@ import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { unsupportedFunction } from '../unsupported/unsupported.ts';
+import { reportUnsimulated, unsupportedFunction } from '../unsupported/unsupported.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { BroadcastChannel } from './broadcast-channel.ts';
@@ -171,6 +171,9 @@ export class Worker extends EventEmitter {
     };
     this.#streams = streams;
     this.#limits = { ...UNKNOWN_LIMITS, ...options.resourceLimits };
+    const { maxOldGenerationSizeMb = Infinity } = Object(options.resourceLimits) as Record<string, number>;
+    if (maxOldGenerationSizeMb < DEFAULT_LIMITS.maxOldGenerationSizeMb)
+      reportUnsimulated('resourceLimits of a Worker', 'The thread keeps running if it exceeds them.');
     const data = cloneMessage(workerData, transferList ? [...transferList] : [], parent);
     const isData = file instanceof URL && file.protocol === 'data:';
     const text = isData ? `import ${JSON.stringify(file.href)}` : options.eval ? String(file) : undefined;

@@ -1,7 +1,8 @@
 import type { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
 import type { Bytes, Transport, ConnectionUser } from '../../os/tcp/transport.ts';
-import { decodeHandshake, encodeHandshake, isHandshake } from './handshake.ts';
+import { decodeHandshake, encodeHandshake, isHandshake, isRealTls } from './handshake.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
 import type { Handshake } from './handshake.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
@@ -14,6 +15,12 @@ export interface Negotiator {
 }
 
 const EMPTY_BUFFER = Buffer.alloc(0);
+
+/** The handshake would fail, and the program would get the blame. */
+function refuseRealTls(): never {
+  const hint = 'Connect the two without TLS, because only Go programs really encrypt.';
+  return unsupported('TLS with a peer that is no Node program', hint, refuseRealTls);
+}
 
 /**
  * Simulated TLS over a stream: handshake messages first, then the application data unencrypted.
@@ -179,6 +186,7 @@ export class TlsChannel implements Transport {
   private negotiate(data: Buffer): Buffer {
     this.partialMessage = Buffer.concat([this.partialMessage, data]);
     while (!this.isOpen && this.user !== null && this.negotiator !== null) {
+      if (isRealTls(this.partialMessage)) refuseRealTls();
       if (!isHandshake(this.partialMessage)) {
         this.negotiator.handleNonTlsData(this.partialMessage, this);
         return EMPTY_BUFFER;

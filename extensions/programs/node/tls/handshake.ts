@@ -93,6 +93,17 @@ export function isHandshake(data: Buffer): boolean {
   return seen.equals(RECORD_PREFIX.subarray(0, seen.length));
 }
 
+/**
+ * Whether bytes begin with the record of a real implementation: a hello, whose length is followed by its type, or an alert.
+ * A simulated message has its length there, and then JSON.
+ */
+export function isRealTls(data: Buffer): boolean {
+  if (data.length < HEADER_BYTES || data[1] !== 3) return false;
+  const length = data.readUInt16BE(3);
+  if (data[0] === 21) return length === 2;
+  return data[0] === 22 && length > 0 && data[5] === 1 && data[6] === 0 && data[9] === 3;
+}
+
 /** The bytes after the first handshake message; empty if that is incomplete. */
 export function afterHandshake(data: Buffer): Buffer {
   return data.subarray(

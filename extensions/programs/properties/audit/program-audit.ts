@@ -1,6 +1,7 @@
 import { allAudits } from '../../../../sim/runs/results/audit.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import { refusalAudit } from '../caught-refusals.ts';
 import { connectionAudit } from './connection-audit.ts';
 import { effectAudit } from './effect-audit.ts';
 import { faultyCodeAudit } from './faulty-code.ts';
@@ -21,5 +22,6 @@ export function programAudit(run: AuditedRun): Audit {
     faultyCodeAudit(run),
     growthAudit(run),
     writeAudit(run),
+    refusalAudit,
   ]);
 }

@@ -1,10 +1,14 @@
 import { posix } from 'node:path';
+import { doubt } from '../../../../sim/checks/property/obligations.ts';
+import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { isRunning } from '../../runtime/current.ts';
 import { Router } from '../routes.ts';
 import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { OpenApiDescription } from './description.ts';
 import type { DescriptionNode } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
 import { asLastPage, withoutNextLink } from './pagination.ts';
+import { requestMismatch } from './request-mismatch.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
@@ -75,13 +79,17 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     };
     const id = operation.at('operationId');
     const name = id.isAbsent ? `${method.toUpperCase()} ${path}` : id.text();
+    const parameters = [...item.at('parameters').items(), ...operation.at('parameters').items()].map(
+      (parameter) => parameter.dereference(),
+    );
     const route: Route<OpenApiState> = (request) => {
+      const mismatch = requestMismatch(request, parameters, operation.at('requestBody').dereference());
+      if (mismatch !== undefined && isRunning()) doubtRequest(name, mismatch);
       if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
       return { ...exampleResult, body: fitExampleToRequest(exampleResult.body, request, path) };
     };
-    const key = [...item.at('parameters').items(), ...operation.at('parameters').items()]
-      .map((parameter) => parameter.dereference())
+    const key = parameters
       .filter((parameter) => parameter.at('in').value === 'header')
       .map((parameter) => parameter.at('name').text().toLowerCase())
       .find((header) => header.includes('idempotency'));
@@ -107,6 +115,17 @@ export function loadOpenApi(file: string): OpenApiDefinition {
       (status >= 500 ? (errorResponses.get('5XX') ?? errorResponses.get('DEFAULT')) : null) ??
       null,
   };
+}
+
+/** The real API may be more lenient than its file, so the mock still serves such a request. */
+function doubtRequest(operation: string, mismatch: string): void {
+  recordObligation((node) =>
+    doubt(
+      `the operation ${operation} of ${node}`,
+      `because a request contradicts the OpenAPI file: ${mismatch}`,
+      'Correct the request or the file, or handle the operation in the option routes.',
+    ),
+  );
 }
 
 function expectVersion(root: DescriptionNode): void {

@@ -1,3 +1,5 @@
+import { invalidRequestError } from './errors.ts';
+
 /** The reason why a card is declined, as the fields of the API's `card_error`. */
 export interface Decline {
   readonly code: string;
@@ -31,4 +33,19 @@ export function declineOf(card: string): Decline | null {
 /** Whether a test card needs 3-D Secure. */
 export function needsAuthentication(card: string): boolean {
   return /authenticationRequired|threeDSecure2?Required/i.test(card);
+}
+
+/**
+ * Returns the value of a parameter that names a card.
+ *
+ * @throws {ApiError} for a card number, which Stripe does not take in place of an id
+ */
+export function cardId<T extends string | null>(card: T, parameter: string): T {
+  if (card !== null && /^[\d -]{12,}$/.test(card))
+    throw invalidRequestError(
+      'resource_missing',
+      'There is no such card. Use a name such as pm_card_visa.',
+      parameter,
+    );
+  return card;
 }

@@ -1,4 +1,4 @@
-import { AUTHENTICATION_REQUIRED, declineOf, needsAuthentication } from './cards.ts';
+import { AUTHENTICATION_REQUIRED, cardId, declineOf, needsAuthentication } from './cards.ts';
 import type { Decline } from './cards.ts';
 import { ApiError, find, invalidRequestError } from './errors.ts';
 import { amountOf, metadataOf, oneOf, optional, priceOf, required } from './parameters.ts';
@@ -18,7 +18,7 @@ export function createCustomer(request: PaymentRequest): Customer {
     object: 'customer',
     email: optional(request, 'email'),
     name: optional(request, 'name'),
-    default_source: optional(request, 'source'),
+    default_source: cardId(optional(request, 'source'), 'source'),
   };
   request.state.customers.push(customer);
   emit(request, 'customer.created', customer);
@@ -34,8 +34,9 @@ export function createCharge(request: PaymentRequest): Charge {
   const captures = oneOf(request, 'capture', ['true', 'false']) === 'true';
   const card =
     terms.customer === null
-      ? required(request, 'source')
-      : (optional(request, 'source') ?? find(request.state.customers, terms.customer).default_source);
+      ? cardId(required(request, 'source'), 'source')
+      : (cardId(optional(request, 'source'), 'source') ??
+        find(request.state.customers, terms.customer).default_source);
   if (card === null)
     throw new ApiError(402, 'The customer has no card.', { type: 'card_error', code: 'missing' });
   const decline = needsAuthentication(card) ? AUTHENTICATION_REQUIRED : declineOf(card);
@@ -64,7 +65,9 @@ export function createIntent(request: PaymentRequest): PaymentIntent {
   const terms = termsOf(request);
   const captureMethod = oneOf(request, 'capture_method', CAPTURE_METHODS);
   const confirms = oneOf(request, 'confirm', ['false', 'true']) === 'true';
-  const card = confirms ? required(request, 'payment_method') : optional(request, 'payment_method');
+  const card = confirms
+    ? cardId(required(request, 'payment_method'), 'payment_method')
+    : cardId(optional(request, 'payment_method'), 'payment_method');
   const onlyWithConfirm = ['off_session', 'error_on_requires_action', 'return_url'].find(
     (name) => !confirms && (optional(request, name) ?? 'false') !== 'false',
   );
@@ -97,7 +100,9 @@ export function createIntent(request: PaymentRequest): PaymentIntent {
 export function confirmIntent(request: PaymentRequest, intent = intentOf(request)): PaymentIntent {
   expectStatus(intent, 'requires_payment_method', 'requires_confirmation');
   const card =
-    optional(request, 'payment_method') ?? intent.payment_method ?? required(request, 'payment_method');
+    cardId(optional(request, 'payment_method'), 'payment_method') ??
+    intent.payment_method ??
+    cardId(required(request, 'payment_method'), 'payment_method');
   if (optional(request, 'capture_method') !== null)
     intent.capture_method = oneOf(request, 'capture_method', CAPTURE_METHODS);
   const isUnattended = ['off_session', 'error_on_requires_action'].some(

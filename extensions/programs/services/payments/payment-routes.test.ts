@@ -20,6 +20,7 @@ it.each([
   ['payment_intents', 'amount=49&currency=USD', 'amount_too_small', 'amount'],
   ['charges', 'amount=29&currency=gbp&source=tok_visa', 'amount_too_small', 'amount'],
   ['payment_intents', 'amount=100000000&currency=eur', 'amount_too_large', 'amount'],
+  ['payment_intents', `${PAY}4000000000000002`, 'resource_missing', 'payment_method'],
   ['payment_intents', 'amount=5.5&currency=eur', 'parameter_invalid_integer', 'amount'],
   ['payment_intents', 'amount=500&currency=euro', 'parameter_invalid', 'currency'],
   ['payment_intents', `${PRICE}&customer=cus_9`, 'resource_missing', 'customer'],

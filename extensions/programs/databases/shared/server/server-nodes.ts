@@ -3,6 +3,8 @@ import { program as current } from '../../../runtime/current.ts';
 import { ConfigurationError } from '../../../../../platform/programs/program-error.ts';
 import { runRealWork } from '../../../runtime/real-work.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
+import { doubtKeptWrites } from '../kept-writes.ts';
+import type { UnsyncedWrites } from '../kept-writes.ts';
 import { toRunAbortError } from '../real-tasks.ts';
 import { NetworkBridge } from './network-bridge.ts';
 import type { ServerProtocol } from './network-bridge.ts';
@@ -18,14 +20,21 @@ export interface ServerDefinition {
     program: RunningProgram,
     enqueue: (work: () => Promise<void>) => void,
     isFirst: boolean,
-  ): Promise<ServerProtocol & { readonly state?: unknown }>;
+  ): Promise<ServerProtocol & ServerStatus>;
+}
+
+/** What a running server exposes. */
+interface ServerStatus {
+  readonly state?: unknown;
+  /** Set once it has acknowledged a write before that was synced. */
+  readonly unsynced?: UnsyncedWrites | undefined;
 }
 
 interface RunningServer {
   readonly server: ServerProcess;
   /** The simulated disk that represents the server's data. */
   readonly disk: Disk;
-  protocol?: { readonly state?: unknown };
+  protocol?: ServerStatus;
 }
 
 /**
@@ -47,6 +56,10 @@ export class ServerNodes {
       this.running.get(program.name)?.server.end();
       this.running.delete(program.name);
     };
+    const before = this.running.get(program.name);
+    const { disk } = program.files;
+    if (before?.protocol?.unsynced !== undefined && before.disk !== disk && !disk.isNew)
+      doubtKeptWrites(before.protocol.unsynced);
     let bridge: NetworkBridge | null = null;
     runRealWork(() => this.powerOn(program, (work) => bridge?.enqueue(work))).then(
       ({ server, protocol }) => {
