@@ -1,13 +1,13 @@
 import type { Sliced } from '../../primitives/values/sliced.ts';
 import { atOnce } from '../../primitives/values/sliced.ts';
 import type { History } from './spec/history.ts';
-import { withInitialState, findOtherInitial } from './initial-state.ts';
+import { findOtherInitial } from './initial-state.ts';
 import { operationsOf } from './operations-of.ts';
 import type { ObjectHistory } from './search/object-history.ts';
-import { sliceHistory, timelineOf } from './search/object-history.ts';
+import { sliceHistory } from './search/object-history.ts';
 import type { StepBudget } from './search/step-budget.ts';
-import { LinearizationSearch } from './search/linearization-search.ts';
-import { searchInSlices } from './search/search-in-slices.ts';
+import { ObjectSearch, withShare } from './search/object-search.ts';
+import { withInitialState } from './spec/sequential-model.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { findBadWindow, findFirstViolatingResult } from './window.ts';
@@ -90,10 +90,9 @@ export function* checkInSlices<State, Input, Output>(
   const total: StepBudget = { left: steps };
   let first = { object: one.object, end: { position: Infinity, isFirst: false } };
   for (const [at, { object, resultCount }] of bad.entries()) {
-    const share = { left: Math.ceil(total.left / (bad.length - at + 1)) };
-    const before = share.left;
-    const end = yield* findFirstViolatingResult(model, object, resultCount, share);
-    total.left -= before - share.left;
+    const end = yield* withShare(total, total.left / (bad.length - at + 1), (share) =>
+      findFirstViolatingResult(model, object, resultCount, share),
+    );
     if (end.position < first.end.position) first = { object, end };
   }
   const window = yield* findBadWindow(model, first.object, first.end, total);
@@ -126,22 +125,20 @@ function* checkObjects<State, Input, Output>(
   const bad: ViolatingObject<Input, Output>[] = [];
   const hard: {
     readonly object: ObjectHistory<Input, Output>;
-    readonly search: LinearizationSearch<State, Input, Output>;
+    readonly search: ObjectSearch<State, Input, Output>;
   }[] = [];
   const total: StepBudget = { left: steps };
   const share = Math.ceil(steps / objects.length);
   for (const object of objects) {
-    const search = new LinearizationSearch(model, yield* timelineOf(model, object));
-    const budget = { left: share };
-    const isLinearizable = yield* searchInSlices(search, budget);
-    total.left -= share - budget.left;
-    if (isLinearizable === false) bad.push({ object, resultCount: search.furthest + 1 });
+    const search = new ObjectSearch(model, object);
+    const isLinearizable = yield* withShare(total, share, (budget) => search.run(budget));
+    if (isLinearizable === false) bad.push({ object, resultCount: search.obstacle + 1 });
     if (isLinearizable === null) hard.push({ object, search });
   }
   let undecided = false;
   for (const { object, search } of hard) {
-    const isLinearizable = yield* searchInSlices(search, total);
-    if (isLinearizable === false) bad.push({ object, resultCount: search.furthest + 1 });
+    const isLinearizable = yield* search.run(total);
+    if (isLinearizable === false) bad.push({ object, resultCount: search.obstacle + 1 });
     if (isLinearizable === null) undecided = true;
   }
   return { bad, undecided };

@@ -1,20 +1,9 @@
 import type { Sliced } from '../../primitives/values/sliced.ts';
 import type { ObjectHistory } from './search/object-history.ts';
-import { timelineOf } from './search/object-history.ts';
-import { LinearizationSearch } from './search/linearization-search.ts';
-import { searchInSlices } from './search/search-in-slices.ts';
+import { ObjectSearch } from './search/object-search.ts';
 import type { StepBudget } from './search/step-budget.ts';
+import { withInitialState } from './spec/sequential-model.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
-
-/** Returns the model with another initial state. */
-export function withInitialState<State, Input, Output>(
-  model: SequentialModel<State, Input, Output>,
-  initial: State | undefined,
-): SequentialModel<State, Input, Output> {
-  if (initial === undefined || initial === model.initial) return model;
-  // A spread would lose the methods of a model that is a class instance.
-  return Object.create(model, { initial: { value: initial, enumerable: true } }) as typeof model;
-}
 
 /**
  * Searches for another initial state with which all objects are linearizable. Returns undefined if there is
@@ -27,19 +16,11 @@ export function* findOtherInitial<State, Input, Output>(
   objects: readonly ObjectHistory<Input, Output>[],
   budget: StepBudget,
 ): Sliced<State | undefined> {
-  const timeline = yield* timelineOf(model, bad);
   for (const state of initialStateCandidates(model, bad)) {
     const candidateModel = withInitialState(model, state);
-    let fits = (yield* searchInSlices(new LinearizationSearch(candidateModel, timeline), budget)) === true;
-    for (const object of objects) {
-      if (!fits) break;
-      if (object !== bad)
-        fits =
-          (yield* searchInSlices(
-            new LinearizationSearch(candidateModel, yield* timelineOf(candidateModel, object)),
-            budget,
-          )) === true;
-    }
+    let fits = true;
+    for (const object of new Set([bad, ...objects]))
+      fits &&= (yield* new ObjectSearch(candidateModel, object).run(budget)) === true;
     if (fits) return state;
   }
   return undefined;

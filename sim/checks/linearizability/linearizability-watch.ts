@@ -2,7 +2,7 @@ import { missing } from '../../primitives/values/missing.ts';
 import { atOnce } from '../../primitives/values/sliced.ts';
 import type { LinearizabilityVerdict } from './check-linearizability.ts';
 import type { Operation, ProcessName } from './spec/history.ts';
-import { withInitialState } from './initial-state.ts';
+import { withInitialState } from './spec/sequential-model.ts';
 import { LinearizationSearch } from './search/linearization-search.ts';
 import { Timeline } from './search/timeline.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';

@@ -1,12 +1,11 @@
 import { missing } from '../../primitives/values/missing.ts';
 import type { Sliced } from '../../primitives/values/sliced.ts';
 import type { Operation } from './spec/history.ts';
-import { withInitialState } from './initial-state.ts';
 import type { ObjectHistory } from './search/object-history.ts';
-import { sliceHistory, timelineOf } from './search/object-history.ts';
+import { resultPositionsOf, sliceHistory } from './search/object-history.ts';
 import type { StepBudget } from './search/step-budget.ts';
-import { LinearizationSearch } from './search/linearization-search.ts';
-import { searchInSlices } from './search/search-in-slices.ts';
+import { ObjectSearch, withShare } from './search/object-search.ts';
+import { withInitialState } from './spec/sequential-model.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 
 /** The part of a history that cannot be linearized. */
@@ -53,10 +52,7 @@ export function* findFirstViolatingResult<State, Input, Output>(
   near: number,
   budget: StepBudget,
 ): Sliced<ViolatingResult> {
-  const { operations, order } = history;
-  const resultPositions = order.flatMap((event) =>
-    (event & 1) === 0 ? [] : (operations[event >>> 1]?.answeredAt ?? []),
-  );
+  const resultPositions = resultPositionsOf(history);
   // Prefix lengths in results: `good` is linearizable, `low` is linearizable or undecided, and `bad` is not
   // linearizable.
   let good = 0;
@@ -68,13 +64,9 @@ export function* findFirstViolatingResult<State, Input, Output>(
     at = Math.min(Math.max(at, low + 1), bad - 1);
     const part = sliceHistory(history, 0, resultPositions[at - 1] ?? missing('result'));
     // A prefix that reaches the search limit must leave steps for the others.
-    const share = { left: Math.ceil(budget.left / 4) };
-    const before = share.left;
-    const isLinearizable = yield* searchInSlices(
-      new LinearizationSearch(model, yield* timelineOf(model, part)),
-      share,
+    const isLinearizable = yield* withShare(budget, budget.left / 4, (share) =>
+      new ObjectSearch(model, part).run(share),
     );
-    budget.left -= before - share.left;
     if (isLinearizable === false) bad = at;
     else low = at;
     if (isLinearizable === true) good = at;
@@ -98,10 +90,7 @@ export function* findBadWindow<State, Input, Output>(
   const isBadFrom = (initial: State): IsBad<Input, Output> => {
     const begun = withInitialState(model, initial);
     return function* (part) {
-      return (
-        (yield* searchInSlices(new LinearizationSearch(begun, yield* timelineOf(begun, part)), budget)) ===
-        false
-      );
+      return (yield* new ObjectSearch(begun, part).run(budget)) === false;
     };
   };
   const isBadAfterAny = model.anything === undefined ? null : isBadFrom(model.anything);

@@ -73,6 +73,12 @@ export class LinearizationSearch<State, Input, Output> {
     this.lookahead = new Lookahead(model, timeline);
   }
 
+  /** The index of the return that stops the search at its furthest position. With lookahead, it can be a later one. */
+  get obstacle(): number {
+    const { frontier, returnsAt } = this.lookahead.obstacle;
+    return frontier >= this.furthest ? returnsAt : this.furthest;
+  }
+
   /** Returns whether a linearization exists up to the last return, or null if the budget ran out first. */
   run(budget: StepBudget): boolean | null {
     this.widen();

@@ -12,6 +12,8 @@ const HORIZON = 128;
  * when every value is written once, this detects a wrong choice long before the search reaches the conflict.
  */
 export class Lookahead<State, Input, Output> {
+  /** The most advanced position at which `isHopeless` was true, and the return of the operation that made it so. */
+  obstacle = { frontier: -1, returnsAt: -1 };
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
   /** Caches, for each operation, the last operation that writes a state from which it can take effect. */
@@ -35,12 +37,14 @@ export class Lookahead<State, Input, Output> {
   ): boolean {
     const pending = [...required, ...optional];
     const isImpossible = (index: number): boolean => {
-      const { input, output, overwrites } = this.timeline.spanAt(index);
+      const { input, output, overwrites, returnsAt } = this.timeline.spanAt(index);
       if (output === undefined || overwrites) return false;
       budget.left -= 1;
       if (this.model.leadsTo?.(state, input, output) ?? true) return false;
       if (this.hasLaterEnablingWrite(index, frontier)) return false;
-      return !pending.some((source) => this.canEnable(source, index));
+      if (pending.some((source) => this.canEnable(source, index))) return false;
+      if (frontier >= this.obstacle.frontier) this.obstacle = { frontier, returnsAt };
+      return true;
     };
     for (const index of required) if (isImpossible(index)) return true;
     const end = this.timeline.firstSpan(frontier + HORIZON);

@@ -62,6 +62,29 @@ export function sliceHistory<Input, Output>(
   return { key, operations: kept, order: events };
 }
 
+/**
+ * Returns the operations that may take effect after the position `from`, up to the position `to`. If the history is
+ * linearizable, so is this excerpt, from some state. An operation that was invoked earlier may have taken effect among the
+ * omitted ones, so it gets an unknown outcome.
+ */
+export function excerptOf<Input, Output>(
+  history: ObjectHistory<Input, Output>,
+  from: number,
+  to: number,
+): ObjectHistory<Input, Output> {
+  const { key, operations, order } = sliceHistory(history, from + 1, to);
+  const kept = operations.map((each) => (each.invokedAt < from ? withoutResult(each) : each));
+  const hasResult = (event: number): boolean => kept[event >>> 1]?.answeredAt !== undefined;
+  return { key, operations: kept, order: order.filter((event) => (event & 1) === 0 || hasResult(event)) };
+}
+
+/** Returns the positions of an object's results, in ascending order. */
+export function resultPositionsOf({ operations, order }: ObjectHistory<unknown, unknown>): readonly number[] {
+  return order
+    .filter((event) => (event & 1) === 1)
+    .map((event) => operations[event >>> 1]?.answeredAt ?? missing('result'));
+}
+
 function withoutResult<Input, Output>(operation: Operation<Input, Output>): Operation<Input, Output> {
   const { process, input, invokedAt } = operation;
   return { process, input, invokedAt };

@@ -44,8 +44,18 @@ export interface SequentialModel<State, Input, Output> {
    */
   finds?(input: Input, output: Output): State | undefined;
   /**
-   * A wildcard state, in which every operation is possible that is possible in any state. With it, a reported window
-   * can start in the middle of the history.
+   * A wildcard state, in which every operation is possible that is possible in any state, with all that can follow
+   * it. With it, a check can prove a result wrong from the operations just before it, and report only those.
    */
   readonly anything?: State;
+}
+
+/** Returns the model with another initial state. */
+export function withInitialState<State, Input, Output>(
+  model: SequentialModel<State, Input, Output>,
+  initial: State | undefined,
+): SequentialModel<State, Input, Output> {
+  if (initial === undefined || initial === model.initial) return model;
+  // A spread would lose the methods of a model that is a class instance.
+  return Object.create(model, { initial: { value: initial, enumerable: true } }) as typeof model;
 }
