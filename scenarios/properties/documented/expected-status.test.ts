@@ -120,6 +120,13 @@ describe('the expected status of a member', () => {
     ['a reset of its connection', 1, heals(1, 2)],
     ['its crash, and an election', 1, stops, wins(2), leads(2)],
     ["its crash, and a change of the dead node's link", 1, stops, cut(1, 2)],
+    [
+      'its crash while the observer was a blank initial member, which then learns of the bootstrap',
+      2,
+      (world) => Object.assign(world, { incarnation: () => 10 }).setDisk(0, null),
+      stops,
+      disk(0, 1, 10),
+    ],
     ['a partial partition, and an election', 2, cut(0, 1), wins(2)],
     ['a partial partition, and a fault elsewhere', 2, cut(0, 1), degraded(2, 3)],
   ])('after %s, counts its 3 s from %i', (_change, since, ...changes) => {

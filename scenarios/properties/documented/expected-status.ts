@@ -17,19 +17,24 @@ const DOWN: ExpectedStatus = { rule: 1, online: false, isConnected: false };
 const HEALTHY: ExpectedStatus = { rule: 2, online: true, isConnected: true };
 
 /**
- * Returns what an observer must show for a subject, or undefined if both statuses are right. `partition` has the nodes
- * that are reachable from the observer.
+ * Returns what an observer must show for a subject, or undefined if both statuses are right. `partitions` has the nodes
+ * that are reachable from each node.
  */
 export function expectedStatusOf(
   world: Observation,
   members: Memberships,
   observer: number,
   subject: number,
-  partition: readonly number[],
+  partitions: readonly (readonly number[])[],
 ): ExpectedStatus | undefined {
   if (subject === observer) return HEALTHY;
-  if (!partition.includes(subject))
-    return mayRespondWhileBlank(world, observer, subject, partition) ? undefined : DOWN;
+  const partition = partitions[observer] ?? [];
+  if (!partition.includes(subject)) {
+    const isInContact =
+      mayRespondWhileBlank(world, observer, subject, partition) ||
+      mayRespondWhileBlank(world, subject, observer, partitions[subject] ?? []);
+    return isInContact ? undefined : DOWN;
+  }
   const isMember = members.isMember(observer);
   if (!(isMember || members.isNewcomer(observer)) || !members.lists(observer, subject)) return undefined;
   const areMembers = members.respondsTo(subject, observer);
@@ -55,15 +60,18 @@ export function expectedStatusOf(
   return { rule: 3, online: reach === 'works', isConnected };
 }
 
-/** Returns whether the subject is an initial member that has not learned of the bootstrap. It is blank, but responds. */
+/**
+ * Returns whether a node is an initial member that has not learned of the bootstrap, and is connected to the `partition`
+ * of a member. It is blank, but exchanges heartbeats.
+ */
 function mayRespondWhileBlank(
   world: Observation,
-  observer: number,
-  subject: number,
+  member: number,
+  blank: number,
   partition: readonly number[],
 ): boolean {
-  if (world.disk(subject) !== null || !runs(world, subject)) return false;
-  if (partition.every((node) => world.connection(node, subject).condition === 'broken')) return false;
-  const listed = rowOf(world.responses(observer), subject)?.incarnation;
-  return listed !== undefined && listed === world.incarnation(subject);
+  if (world.disk(blank) !== null || !runs(world, blank)) return false;
+  if (partition.every((node) => world.connection(node, blank).condition === 'broken')) return false;
+  const listed = rowOf(world.responses(member), blank)?.incarnation;
+  return listed !== undefined && listed === world.incarnation(blank);
 }

@@ -153,12 +153,13 @@ export class StatusRows {
     const { world } = this;
     const since = world.now;
     const wasReset = world.controllers.map((node) => this.readConnections(node));
+    const partitions = world.controllers.map((node) => this.reachability.partitionOf(node));
     for (const [observer, pairs] of this.pairs.entries()) {
-      const partition = this.reachability.partitionOf(observer);
+      const partition = partitions[observer] ?? [];
       for (const [subject, pair] of pairs.entries()) {
         const isReachable = partition.includes(subject);
         if (pair.reach.isReachable !== isReachable) pair.reach = { isReachable, since };
-        const next = expectedStatusOf(world, this.members, observer, subject, partition);
+        const next = expectedStatusOf(world, this.members, observer, subject, partitions);
         const restarts = next?.rule === 3 || (next?.rule === 2 && wasReset[subject] === true);
         if (restarts || next?.rule !== pair.expected?.rule) pair.expected = next && { ...next, since };
       }
