@@ -199,6 +199,8 @@ export interface PreparedRun {
   readonly system: BuiltInSystem | ProcessSystem | ProgramSystem;
   /** Executes the run. With `watched`, the outcome includes what operators would have seen. */
   run(yieldNow: YieldNow, watched?: boolean): Promise<Outcome>;
+  /** Executes the run, and reports every line of its trace. It keeps nothing for a report, so it is much faster than `trace`. */
+  record(onLine: (line: string) => void, yieldNow: YieldNow): Promise<Outcome>;
   /**
    * Executes the run, and reports every event and every line of the trace, including header and footer. With
    * `records`, all states are kept for the HTML report. `explainMs` limits the time for analysing a

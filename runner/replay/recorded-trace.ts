@@ -46,6 +46,7 @@ export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration
     system: { kind: 'built-in' },
     experiments: null,
     run: refuse,
+    record: refuse,
     trace: refuse,
     runBranch: refuse,
   };

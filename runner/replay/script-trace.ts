@@ -48,6 +48,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
     system: { kind: 'built-in' },
     experiments: null,
     run: refuse,
+    record: refuse,
     trace: refuse,
     runBranch: refuse,
   };

@@ -81,8 +81,11 @@ export interface Execution {
    * scenario and the seed.
    */
   readonly directory?: string;
-  /** Whether a trace is written even if nothing is violated. */
-  readonly trace: boolean;
+  /**
+   * Whether a trace is written even if nothing is violated. With `lines`, that run keeps nothing for a report, and a
+   * violation costs a second one.
+   */
+  readonly trace: boolean | 'lines';
   /** Whether an HTML report is written even if nothing is violated. Default: false. */
   readonly page?: boolean;
   /**
@@ -119,9 +122,10 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const { host } = execution;
   const prepared = await guarded(execution, () => Promise.resolve(prepare()));
   const start = host.clock();
-  const traced = execution.trace ? await tracedRun(prepared, execution) : null;
+  const traced = execution.trace === true ? await tracedRun(prepared, execution) : null;
+  const written = execution.trace === 'lines' ? await recordedRun(prepared, execution) : traced;
   const outcome: Outcome =
-    traced ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
+    written ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
@@ -134,7 +138,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const report = {
     ...reportOf(prepared, outcome, realMs, execution),
     ...(hasVariant && ({ breaksOnlyRules: true } as const)),
-    files: traced?.files ?? {},
+    files: written?.files ?? {},
   };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
@@ -326,18 +330,30 @@ interface TracedRun extends TracedOutcome {
   readonly timeline: FailureTimeline;
 }
 
+/** Executes a run and writes its trace, unless the files of its violation are going to include one. */
+async function recordedRun(
+  prepared: PreparedRun,
+  execution: Execution,
+): Promise<Outcome & { files: RunFiles }> {
+  const { file, trace, keep } = openTrace(prepared, execution);
+  try {
+    const outcome = await guarded(execution, () => prepared.record(file.line, execution.yieldNow));
+    const { violation } = outcome.result;
+    if (violation !== null && execution.wantsFiles(violation)) return { ...outcome, files: {} };
+    keep();
+    return { ...outcome, files: { trace } };
+  } finally {
+    file.abandon();
+  }
+}
+
 /** Executes a run and writes its trace. If `before` is given, the result must match it. */
 async function tracedRun(
   prepared: PreparedRun,
   execution: Execution,
   before?: RunResult,
 ): Promise<TracedRun> {
-  const path = fileOf(prepared, execution, 'trace.jsonl');
-  const file = new TraceOutput(
-    resolve(execution.host.directory, path),
-    prepared.vocabulary,
-    prepared.system.kind !== 'built-in',
-  );
+  const { file, trace, keep } = openTrace(prepared, execution);
   try {
     const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
     const onEvent = (event: TraceEvent): void => {
@@ -351,13 +367,26 @@ async function tracedRun(
       await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));
       await expectSameWhenReloaded(execution, before, prepared);
     }
-    setAside(dirname(resolve(execution.host.directory, path)), execution.inputs);
-    file.finish();
-    return { ...outcome, files: { trace: path }, timeline };
-  } catch (error) {
+    keep();
+    return { ...outcome, files: { trace }, timeline };
+  } finally {
     file.abandon();
-    throw error;
   }
+}
+
+/** Opens the trace of a run. `keep` puts it in the place of an earlier run's files. */
+function openTrace(
+  prepared: PreparedRun,
+  execution: Execution,
+): { file: TraceOutput; trace: string; keep: () => void } {
+  const trace = fileOf(prepared, execution, 'trace.jsonl');
+  const path = resolve(execution.host.directory, trace);
+  const file = new TraceOutput(path, prepared.vocabulary, prepared.system.kind !== 'built-in');
+  const keep = (): void => {
+    setAside(dirname(path), execution.inputs);
+    file.finish();
+  };
+  return { file, trace, keep };
 }
 
 /**

@@ -10,6 +10,7 @@ import {
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
 import type {
   ProcessTypes,
+  RunSpec,
   Subsystem,
   SystemRun,
   TraceEvent,
@@ -62,6 +63,11 @@ export function preparedRun<T extends ProcessTypes>(
     system: { kind: 'built-in' },
     experiments: null,
     run: untracedRun(run, guarded),
+    record: (onLine, yieldNow) =>
+      guarded(async () => {
+        const make = (spec: RunSpec<T>) => runWorld(run, spec, true, yieldNow);
+        return (await runWithTrace(run.spec(), headerOf(run, host), onLine, () => undefined, make)).outcome;
+      }),
     trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS, brief) =>
       guarded(async () => {
         const header = headerOf(run, host);

@@ -110,7 +110,7 @@ async function executed(run: SeedRun): Promise<FoundRun> {
     host,
     inputs: new ProtectedFiles(inputsOfRun(request), host.directory),
     out: request.out,
-    trace: request.trace || request.page === true,
+    trace: request.page === true || (request.trace && 'lines'),
     page: request.page === true,
     watched: request.detail !== 'verdict',
     yieldNow: metered(meter, interrupt.yieldNow),

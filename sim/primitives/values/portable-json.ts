@@ -20,6 +20,11 @@ export function toPortable(value: unknown): Json {
   return encode(value, 0);
 }
 
+/** Returns whether a JSON text has no marker, and is too short to nest too deeply, so that it needs no decoding. */
+export function isPlainText(text: string): boolean {
+  return text.length < 4 * MAX_DEPTH && !text.includes(MARK) && !text.includes('\\u');
+}
+
 /** Decodes the output of {@link toPortable}. Throws an error for an unknown `$` marker. */
 export function fromPortable(json: Json): unknown {
   return decode(json, 0);
@@ -53,8 +58,13 @@ function encodeObject(value: object, depth: number): Json {
     const json: unknown = Reflect.apply(value.toJSON, value, []);
     return encode(json, depth);
   }
-  // Not `map`: that would skip the holes of a sparse list.
-  if (Array.isArray(value)) return Array.from(value, (item: unknown) => encode(item, depth));
+  if (Array.isArray(value)) {
+    // Not `map`: that would skip the holes of a sparse list.
+    const items: Json[] = [];
+    for (const item of value) items.push(encode(item, depth));
+    return items;
+  }
+  if (Object.getPrototypeOf(value) === Object.prototype) return encodeFields(value, depth);
   if (isMap(value)) {
     return {
       [MARK]: 'Map',
@@ -65,9 +75,13 @@ function encodeObject(value: object, depth: number): Json {
   for (const { name, type } of TYPED_ARRAYS) {
     if (value instanceof type) return { [MARK]: name, of: Array.from(value, (item) => encode(item, depth)) };
   }
+  return encodeFields(value, depth);
+}
+
+function encodeFields(value: object, depth: number): Json {
   const object: Record<string, Json> = {};
   for (const key of Object.keys(value).sort()) {
-    const field: unknown = Reflect.get(value, key);
+    const field = (value as Record<string, unknown>)[key];
     define(object, key.startsWith(MARK) ? MARK + key : key, encode(field, depth));
   }
   return object;

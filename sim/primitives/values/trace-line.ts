@@ -1,5 +1,6 @@
 import { RollingHash } from './rolling-hash.ts';
 import { toPortable } from './portable-json.ts';
+import type { Json } from './portable-json.ts';
 
 /** The fields that come first in a trace line, in this order. The others follow alphabetically. */
 const LEADING_FIELDS = [
@@ -19,16 +20,11 @@ const LEADING_FIELDS = [
 
 /** Serializes a record as one line of a trace, without the line break. Equal records give the same line. */
 export function traceLine(record: object): string {
-  const json = toPortable(record);
-  const fields = new Map(
-    Object.entries(json ?? {}).sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1)),
-  );
-  return `{${Array.from(fields, ([key, value]) => `${JSON.stringify(key)}:${JSON.stringify(value)}`).join(',')}}`;
-}
-
-function rank(field: string): number {
-  const at = LEADING_FIELDS.indexOf(field);
-  return at < 0 ? LEADING_FIELDS.length : at;
+  const json = (toPortable(record) ?? {}) as Readonly<Record<string, Json>>;
+  const ordered: Record<string, Json | undefined> = {};
+  for (const field of LEADING_FIELDS) if (Object.hasOwn(json, field)) ordered[field] = json[field];
+  // The other fields are sorted already, and a spread leaves the leading ones in their place.
+  return JSON.stringify({ ...ordered, ...json });
 }
 
 /** Returns a 64-bit digest of a line, as 16 hexadecimal digits. */

@@ -94,11 +94,13 @@ class TraceComparison {
   event(record: TraceEvent): void {
     if (this.divergence !== null) return;
     const line = this.next + 2;
-    const recorded = this.trace.events.at(this.next);
+    const [index, text] = [this.next, traceLine(record)];
     this.next += 1;
+    if (this.trace.events.lineAt?.(index) === text) return;
+    const recorded = this.trace.events.at(index);
     if (recorded === undefined) {
-      this.divergence = { line, expected: 'the end of the run', seen: traceLine(record) };
-    } else if (traceLine(recorded) !== traceLine(record)) {
+      this.divergence = { line, expected: 'the end of the run', seen: text };
+    } else if (traceLine(recorded) !== text) {
       const seen = withheldLike(record, recorded);
       if (traceLine(comparableFields(recorded)) !== traceLine(comparableFields(seen)))
         this.divergence = { line, expected: traceLine(recorded), seen: traceLine(seen) };

@@ -64,6 +64,8 @@ export interface TraceEvents {
   readonly count: number;
   /** Returns the event at a zero-based index, which is on line `index + 2`, or undefined beyond the last. */
   at(index: number): TraceEvent | undefined;
+  /** Returns the text of that event, if it is kept. A replay that gives the same text need not parse it. */
+  lineAt?(index: number): string | undefined;
 }
 
 /** A parsed trace. */

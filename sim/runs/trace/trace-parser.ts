@@ -2,7 +2,7 @@ import type { Sliced } from '../../primitives/values/sliced.ts';
 import { atOnce } from '../../primitives/values/sliced.ts';
 import type { TraceEvent } from '../../world/spec/run-spec.ts';
 import { findJsonSyntaxError } from './json-syntax.ts';
-import { fromPortable } from '../../primitives/values/portable-json.ts';
+import { fromPortable, isPlainText } from '../../primitives/values/portable-json.ts';
 import type { Json } from '../../primitives/values/portable-json.ts';
 import { TraceError } from './trace-error.ts';
 import type { Trace, TraceText } from './trace-format.ts';
@@ -44,7 +44,11 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
       if (!last) throw new TraceError(at + 2, 1, 'the end of the file after the footer', 'another line');
       const count = at - 1;
       const event = (index: number): TraceEvent => readEvent(readerOf(text.line(index + 1), index + 2, ''));
-      const events = { count, at: (index: number) => (index < count ? event(index) : undefined) };
+      const events = {
+        count,
+        at: (index: number) => (index < count ? event(index) : undefined),
+        lineAt: (index: number) => (index < count ? text.line(index + 1) : undefined),
+      };
       return { header, events, footer: readFooter(reader), headerDigest };
     }
     readEvent(reader);
@@ -75,7 +79,7 @@ function readerOf(line: string, number: number, what: string): LineReader {
     throw new TraceError(number, 1, what, line.slice(0, 20));
   }
   try {
-    return new LineReader(line, number, fromPortable(json));
+    return new LineReader(line, number, isPlainText(line) ? json : fromPortable(json));
   } catch (error) {
     if (error instanceof TraceError) throw error;
     throw new TraceError(
