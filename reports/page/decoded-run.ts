@@ -93,7 +93,8 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
   const messageOf = new Int32Array(eventCount + 1).fill(-1);
   const channelOf = (n: number): string =>
     channelKey((messageOf[n] ?? -1) + 1, fromOf[n] ?? -1, nodeOf[n] ?? -1);
-  const channels = new Set<string>();
+  /** The events of each channel. */
+  const channels = new Map<string, number[]>();
   const effects: number[][] = [[]];
   const lost: number[][] = [[]];
   let known = 0;
@@ -115,12 +116,17 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     effects.push(Array.from({ length: next('effects') }, () => nextText('effects')));
     lost.push(Array.from({ length: next('lost') }, () => next('lost') - 1));
     messageOf[n] = next('message') - 1;
-    if (messageOf[n] !== -1) channels.add(channelOf(n));
+    if (messageOf[n] === -1) continue;
+    const channel = channelOf(n);
+    if (channels.get(channel)?.push(n) === undefined) channels.set(channel, [n]);
   }
   const text = (number: number | undefined): string => texts[number ?? -1] ?? '';
-  const nextHistory = (): ValueHistory => readHistory(columns.changes, columns.codes, values, times);
-  const states = nodes.map(nextHistory);
-  const histories = new Map([...channels].map((key) => [key, nextHistory()]));
+  const nextHistory = (events: readonly number[] = []): ValueHistory => readHistory(columns, values, events, times);
+  const states = nodes.map(() => {
+    let event = 0;
+    return nextHistory(Array.from({ length: next('recorded') }, () => (event += next('recorded'))));
+  });
+  const histories = new Map([...channels.keys()].sort().map((key) => [key, nextHistory(channels.get(key))]));
   return {
     run: head.run,
     nodes,

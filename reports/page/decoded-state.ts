@@ -2,6 +2,7 @@ import { withRunTimes } from '../../sim/format/text/run-times.ts';
 import { signed } from './encoding/byte-reader.ts';
 import type { ByteReader } from './encoding/byte-reader.ts';
 import { FIRST_TEXT, GONE, LIST, OBJECT } from './page-data.ts';
+import type { HistoryColumns } from './page-data.ts';
 
 /**
  * A scalar in a node's state, as the HTML report shows it. Anything that is not an integer is stored as a
@@ -25,24 +26,27 @@ export interface ValueHistory {
   readonly plain: readonly PlainValue[];
 }
 
-/** Reads a history that `StateHistory.write` has written. `times` has the time of each event. */
+/** Reads a history that `StateHistory.write` has written. `versions` has its events, and `times` the time of each event. */
 export function readHistory(
-  states: ByteReader,
-  codes: ByteReader,
+  columns: HistoryColumns<ByteReader>,
   texts: readonly string[],
+  versions: readonly number[],
   times: ArrayLike<number>,
 ): ValueHistory {
-  const key = texts[states.number()] ?? '';
-  const partCount = states.number();
-  const header = states.number();
+  const key = texts[columns.keys.number()] ?? '';
+  const partCount = columns.parts.number();
+  const header = columns.counts.number();
   const [count, isTimed] = [Math.floor(header / 2), header % 2 === 1];
   const events = new Int32Array(count);
   const shapes = new Uint8Array(count);
   const plain: PlainValue[] = [];
-  for (let i = 0, event = 0; i < count; i += 1) events[i] = event += states.number();
+  for (let i = 0, version = 0; i < count; i += 1) {
+ version += columns.distances.number();
+ events[i] = versions[version] ?? 0;
+}
   let [integer, last] = [0, 0];
   for (let i = 0; i < count; i += 1) {
-    const code = codes.number();
+    const code = columns.codes.number();
     const isShape = code === GONE || code === OBJECT || code === LIST;
     shapes[i] = isShape ? code : 0;
     if (code % 2 === 0) {
@@ -53,7 +57,7 @@ export function readHistory(
       plain.push(integer);
     } else plain.push(isShape ? '' : (texts[(code - FIRST_TEXT) / 2] ?? ''));
   }
-  const parts = Array.from({ length: partCount }, () => readHistory(states, codes, texts, times));
+  const parts = Array.from({ length: partCount }, () => readHistory(columns, texts, versions, times));
   return { key, parts, events, shapes, plain };
 }
 

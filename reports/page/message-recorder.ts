@@ -2,6 +2,7 @@ import type { Micros, TraceEvent } from '../../sim/index.ts';
 import type { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { channelKey } from './page-data.ts';
+import type { HistoryColumns } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 
 /** Records the message or request that each event receives. */
@@ -35,9 +36,9 @@ export class MessageRecorder {
     return code;
   }
 
-  /** Writes the history of each channel, in the order of their first messages. */
-  write(out: ByteWriter, codes: ByteWriter, times: readonly Micros[]): void {
-    for (const history of this.channels.values()) history.write(out, codes, times);
+  /** Writes the history of each channel, in the order of their keys, so that those of one kind compress together. */
+  write(columns: HistoryColumns<ByteWriter>, times: readonly Micros[]): void {
+    for (const key of [...this.channels.keys()].sort()) this.channels.get(key)?.write(columns, times);
   }
 }
 

@@ -195,12 +195,19 @@ export function channelKey(kind: number, from: number, to: number): string {
 }
 
 /**
- * The names of the numeric columns in storage order: first those of the events, then the histories of the states
- * and of the messages.
+ * The columns that hold the histories of states and messages. Each value has an entry in `keys`, `parts` and `counts`,
+ * and each of its changes one in `distances` and `codes`. Numbers of one meaning compress better together.
  */
+export const HISTORY_COLUMNS = ['keys', 'parts', 'counts', 'distances', 'codes'] as const;
+
+/** A writer or reader for each of {@link HISTORY_COLUMNS}. */
+export type HistoryColumns<T> = Readonly<Record<(typeof HISTORY_COLUMNS)[number], T>>;
+
+/** The names of the numeric columns in storage order. `recorded` has the events at which each node's state was recorded. */
 export const COLUMNS = [
   ...(['kind', 'time', 'cause', 'node', 'from', 'text', 'effects', 'lost', 'message'] as const),
-  ...(['changes', 'codes'] as const),
+  'recorded',
+  ...HISTORY_COLUMNS,
 ] as const;
 
 /** One of {@link COLUMNS}. */

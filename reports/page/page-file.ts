@@ -25,7 +25,7 @@ export function pageFile(viewer: string, run: PageRun, recorded: RecordedRun, ma
     '<body>',
     '<noscript>This Lockstep report needs JavaScript.</noscript>',
     '<main id="page"></main>',
-    `<script>${viewer.replaceAll('</', String.raw`<\/`)}</script>`,
+    `<script>${selfExtracting(viewer)}</script>`,
     dataBlock(run, recorded, mask),
     '',
   ].join('\n');
@@ -50,8 +50,17 @@ function dataBlock(run: PageRun, recorded: RecordedRun, mask: Mask): string {
   return `<script type="text/plain" data-run="${run.role}">${compress(bytesOf(run, recorded, mask))}</script>`;
 }
 
+/** Returns a short script that decompresses another one and runs it. The viewer is most of a short run's page. */
+function selfExtracting(script: string): string {
+  const bytes = `Uint8Array.from(atob('${gzipSync(script, { level: 9 }).toString('base64')}'), (c) => c.charCodeAt(0))`;
+  const stream = `new Blob([${bytes}]).stream().pipeThrough(new DecompressionStream('gzip'))`;
+  const run = `(text) => document.head.append(Object.assign(document.createElement('script'), { text }))`;
+  return `new Response(${stream}).text().then(${run});`;
+}
+
 function compress(data: Uint8Array | string): string {
-  return toBase85(gzipSync(data, { level: 9 }));
+  // A low `memLevel` gives short blocks, whose codes fit each column better.
+  return toBase85(gzipSync(data, { level: 9, memLevel: 6 }));
 }
 
 function bytesOf(run: PageRun, { head, columns }: RecordedRun, mask: Mask): Uint8Array {

@@ -142,13 +142,17 @@ export class RunRecorder<T extends ProcessTypes> {
 
   /** Returns the recorded events and states, encoded for the page. */
   finish(peaks?: readonly Peak[]): RecordedRun {
-    const { changes, codes } = this.columns;
+    const { columns } = this;
     const nodes = this.nodes();
     const story = this.storyteller.story();
     const logs = this.logs.finish();
-    for (const node of nodes.keys())
-      (this.histories[node] ?? new StateHistory(this.values)).write(changes, codes, this.times);
-    this.messages.write(changes, codes, this.times);
+    for (const node of nodes.keys()) {
+      const history = this.histories[node] ?? new StateHistory(this.values);
+      columns.recorded.number(history.events.length);
+      history.events.forEach((event, at, all) => columns.recorded.number(event - (all[at - 1] ?? 0)));
+      history.write(columns, this.times);
+    }
+    this.messages.write(columns, this.times);
     return {
       head: {
         nodes,

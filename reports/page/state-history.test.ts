@@ -4,13 +4,24 @@ import type { ValueHistory } from './decoded-state.ts';
 import { ByteReader } from './encoding/byte-reader.ts';
 import { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
+import { HISTORY_COLUMNS } from './page-data.ts';
+import type { HistoryColumns } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 
 function reread(history: StateHistory, texts: StringTable, times: readonly number[]): ValueHistory {
-  const columns = [new ByteWriter(), new ByteWriter()] as const;
-  history.write(...columns, times);
-  const [changes, codes] = columns;
-  return readHistory(new ByteReader(changes.finish()), new ByteReader(codes.finish()), texts.texts, times);
+  const writers = written(history, times);
+  const readers = columnsOf((name) => new ByteReader(writers[name].finish()));
+  return readHistory(readers, texts.texts, history.events, times);
+}
+
+function written(history: StateHistory, times: readonly number[]): HistoryColumns<ByteWriter> {
+  const writers = columnsOf(() => new ByteWriter());
+  history.write(writers, times);
+  return writers;
+}
+
+function columnsOf<T>(create: (name: keyof HistoryColumns<T>) => T): HistoryColumns<T> {
+  return Object.fromEntries(HISTORY_COLUMNS.map((name) => [name, create(name)])) as HistoryColumns<T>;
 }
 
 /** Returns a node's state after each event, as the page decodes it. */

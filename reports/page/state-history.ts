@@ -5,6 +5,7 @@ import type { ByteWriter } from './encoding/byte-writer.ts';
 import type { StringTable } from './encoding/string-table.ts';
 import { withoutTime } from './encoding/time-codes.ts';
 import { FIRST_TEXT, GONE, LIST, OBJECT } from './page-data.ts';
+import type { HistoryColumns } from './page-data.ts';
 
 /** Values that are nested deeper than this are recorded as `…`. */
 const MAX_DEPTH = 12;
@@ -28,7 +29,7 @@ const PLAIN = 0;
 class ValueNode {
   readonly children = new Map<string, ValueNode>();
   /**
-   * The changes as a flat list of pairs: the number of events since the previous change, and the new value's
+   * The changes as a flat list of pairs: the number of versions since the previous change, and the new value's
    * code.
    */
   readonly changes: number[] = [];
@@ -43,13 +44,13 @@ class ValueNode {
    * that it is unchanged.
    */
   length = 0;
-  /** The last recorded integer and the event of the last change. Both are stored as differences. */
+  /** The last recorded integer and the version of the last change. Both are stored as differences. */
   private integer = 0;
-  private event = 0;
+  private version = 0;
 
-  change(event: number, code: number): void {
-    this.changes.push(event - this.event, code);
-    this.event = event;
+  change(version: number, code: number): void {
+    this.changes.push(version - this.version, code);
+    this.version = version;
   }
 
   /** Encodes the difference from the previous integer, and advances it: the code must then be recorded. */
@@ -64,6 +65,8 @@ class ValueNode {
 export class StateHistory {
   /** The number of recorded changes of all values, by which the recorder limits the page's size. */
   changes = 0;
+  /** The event of each recorded version. A change names its version, since most events concern other histories. */
+  readonly events: number[] = [];
   private readonly texts: StringTable;
   private readonly root = new ValueNode();
 
@@ -76,114 +79,114 @@ export class StateHistory {
    * before is skipped with all that it contains, unless it is a list whose length has changed.
    */
   record(event: number, value: unknown): void {
-    this.put(this.root, event, value, 0);
+    this.put(this.root, this.events.push(event) - 1, value, 0);
   }
 
   /**
-   * Writes each value's key, number of children and change events to `out`, and its new values to `codes`.
-   * `times` has the time of each event. `readHistory` in `decoded-state.ts` must read in the same order.
+   * Writes all values with their changes, but not {@link events}. `times` has the time of each event of the run.
+   * `readHistory` in `decoded-state.ts` must read in the same order.
    */
-  write(out: ByteWriter, codes: ByteWriter, times: readonly Micros[]): void {
-    this.writeBranch(this.root, '', [out, codes], times);
+  write(columns: HistoryColumns<ByteWriter>, times: readonly Micros[]): void {
+    const versionTimes = this.events.map((event) => times[event] ?? 0);
+    this.writeBranch(this.root, '', columns, versionTimes);
   }
 
   private writeBranch(
     { children, changes }: ValueNode,
     key: string,
-    columns: readonly [ByteWriter, ByteWriter],
+    columns: HistoryColumns<ByteWriter>,
     times: readonly Micros[],
   ): void {
-    const [out, codeColumn] = columns;
     const codes = changes.filter((_, i) => i % 2 === 1);
     const distances = changes.filter((_, i) => i % 2 === 0);
     const timed = withoutTime(codes, distances, times);
-    out.number(this.texts.numberOf(key));
-    out.number(children.size);
-    out.number(2 * codes.length + (timed === null ? 0 : 1));
-    for (const distance of distances) out.number(distance);
-    for (const code of timed ?? codes) codeColumn.number(code);
+    columns.keys.number(this.texts.numberOf(key));
+    columns.parts.number(children.size);
+    columns.counts.number(2 * codes.length + (timed === null ? 0 : 1));
+    for (const distance of distances) columns.distances.number(distance);
+    for (const code of timed ?? codes) columns.codes.number(code);
     for (const [name, child] of children) this.writeBranch(child, name, columns, times);
   }
 
-  private put(branch: ValueNode, event: number, value: unknown, depth: number): void {
+  private put(branch: ValueNode, version: number, value: unknown, depth: number): void {
     if (typeof value === 'object' && value !== null) {
-      if (depth < MAX_DEPTH) this.putObject(branch, event, value, depth);
-      else this.putPlain(branch, event, '…');
-    } else if (value === undefined || typeof value === 'function') this.end(branch, event);
-    else this.putPlain(branch, event, value);
+      if (depth < MAX_DEPTH) this.putObject(branch, version, value, depth);
+      else this.putPlain(branch, version, '…');
+    } else if (value === undefined || typeof value === 'function') this.end(branch, version);
+    else this.putPlain(branch, version, value);
   }
 
-  private putPlain(branch: ValueNode, event: number, value: unknown): void {
+  private putPlain(branch: ValueNode, version: number, value: unknown): void {
     if (branch.shape === PLAIN && Object.is(branch.last, value)) return;
-    this.endChildren(branch, event);
+    this.endChildren(branch, version);
     const isInteger = Number.isInteger(value) && Math.abs(value as number) < MAX_INTEGER;
     const code = isInteger
       ? branch.integerCode(value as number)
       : FIRST_TEXT + 2 * this.texts.numberOf(textOf(value));
-    this.become(branch, PLAIN, event, code);
+    this.become(branch, PLAIN, version, code);
     branch.last = value;
   }
 
-  private putObject(branch: ValueNode, event: number, value: object, depth: number): void {
+  private putObject(branch: ValueNode, version: number, value: object, depth: number): void {
     const isSame = branch.last === value;
     const items = listOf(value);
     if (isSame && (items === null || items.length === branch.length)) return;
     // Only texts are searched for secrets.
     if (items !== null && mayHoldText(items)) {
-      this.putPlain(branch, event, `[${Array.from(items).slice(0, MAX_TEXT_LENGTH).join()}]`);
+      this.putPlain(branch, version, `[${Array.from(items).slice(0, MAX_TEXT_LENGTH).join()}]`);
       return;
     }
     const shape = items === null ? OBJECT : LIST;
     if (branch.shape !== shape) {
-      this.endChildren(branch, event);
-      this.become(branch, shape, event, shape);
+      this.endChildren(branch, version);
+      this.become(branch, shape, version, shape);
     }
-    if (items !== null) this.putItems(branch, event, items, isSame ? branch.length : 0, depth + 1);
-    else if (value instanceof Map) this.putFields(branch, event, fieldsOf(value), depth + 1);
-    else this.putFields(branch, event, value as Readonly<Record<string, unknown>>, depth + 1);
+    if (items !== null) this.putItems(branch, version, items, isSame ? branch.length : 0, depth + 1);
+    else if (value instanceof Map) this.putFields(branch, version, fieldsOf(value), depth + 1);
+    else this.putFields(branch, version, value as Readonly<Record<string, unknown>>, depth + 1);
     branch.last = value;
   }
 
   private putFields(
     branch: ValueNode,
-    event: number,
+    version: number,
     fields: Readonly<Record<string, unknown>>,
     depth: number,
   ): void {
-    for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, event);
-    for (const name of Object.keys(fields)) this.put(childOf(branch, name), event, fields[name], depth);
+    for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, version);
+    for (const name of Object.keys(fields)) this.put(childOf(branch, name), version, fields[name], depth);
   }
 
   private putItems(
     branch: ValueNode,
-    event: number,
+    version: number,
     items: ArrayLike<unknown>,
     from: number,
     depth: number,
   ): void {
     const count = Math.min(items.length, MAX_ITEMS);
     for (let i = from; i < count; i += 1)
-      this.put(childOf(branch, String(i)), event, items[i] ?? null, depth);
+      this.put(childOf(branch, String(i)), version, items[i] ?? null, depth);
     for (let i = count; i < Math.min(branch.length, MAX_ITEMS); i += 1)
-      this.end(childOf(branch, String(i)), event);
+      this.end(childOf(branch, String(i)), version);
     branch.length = items.length;
   }
 
-  private end(branch: ValueNode, event: number): void {
+  private end(branch: ValueNode, version: number): void {
     if (branch.shape === GONE) return;
-    this.endChildren(branch, event);
-    this.become(branch, GONE, event, GONE);
+    this.endChildren(branch, version);
+    this.become(branch, GONE, version, GONE);
     branch.last = undefined;
   }
 
-  private endChildren(branch: ValueNode, event: number): void {
+  private endChildren(branch: ValueNode, version: number): void {
     if (branch.shape !== OBJECT && branch.shape !== LIST) return;
-    for (const child of branch.children.values()) this.end(child, event);
+    for (const child of branch.children.values()) this.end(child, version);
     branch.length = 0;
   }
 
-  private become(branch: ValueNode, shape: ValueNode['shape'], event: number, code: number): void {
-    branch.change(event, code);
+  private become(branch: ValueNode, shape: ValueNode['shape'], version: number, code: number): void {
+    branch.change(version, code);
     branch.shape = shape;
     this.changes += 1;
   }
