@@ -58,6 +58,10 @@ it.each([
   expect(await withServer(`'${host}'`, ask(`http://${name}:8080/`), 'host')).toBe('served');
 });
 
+it.each(["'::1'", "'server'"])('refuses 127.0.0.1 on the same machine at a server on %s', async (host) => {
+  expect(await withServer(host, ask('http://127.0.0.1:8080/'), 'host')).toMatch(/^connect ECONNREFUSED/);
+});
+
 it('lets a script reach a server on loopback', async () => {
   const fetchText = async (world: ScriptWorld) => (await world.fetch('http://server:8080/')).text();
   expect(await withServer("'127.0.0.1'", fetchText)).toBe('served');

@@ -79,10 +79,10 @@ it('is full from 64 KiB on, and reports once that it has room again', () => {
   expect([1, 2, 65_535].map((received) => path.ack(received))).toEqual(['65536-65537', 'drained', '']);
 });
 
-it('doubles its timeout up to two minutes, and gives up after 15 retransmissions', () => {
+it('doubles its timeout up to two minutes, and gives up at the first one 924.6 s after its first retransmission', () => {
   const path = new Path();
   path.write(1);
-  const waits = [210, ...Array.from({ length: 14 }, (_, tries) => Math.min(210 * 2 ** tries, 120_000))];
+  const waits = [210, ...Array.from({ length: 15 }, (_, tries) => Math.min(210 * 2 ** tries, 120_000))];
   expect(waits.map((ms) => [path.run(ms), path.sender.isBackingOff])).toEqual(
     waits.map((ms, at) => [`0-1@${ms}`, at > 0]),
   );

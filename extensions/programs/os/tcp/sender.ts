@@ -39,8 +39,11 @@ const endOf = (part: OutgoingSegment | undefined): number =>
 const MAX_SEGMENT_BYTES = 16_384;
 /** On average, one write in this many is split into two segments. */
 const SPLIT_ONE_IN = 16;
-/** The number of retransmission timeouts after which a connection fails, as on Linux. */
-const MAX_TRIES = 15;
+/**
+ * A connection fails at the first timeout this long after its first retransmission. Linux computes that time from
+ * `tcp_retries2`, as 16 timeouts that begin at 200 ms, whatever the round trip is.
+ */
+const MAX_RETRANSMISSION_TIME: Micros = 924_600_000;
 /**
  * The maximum number of timeouts that count towards the exponential backoff while the peer's receive window
  * is zero.
@@ -75,6 +78,8 @@ export class Sender {
   private isFinSent = false;
   /** Timeouts since the peer last acknowledged new data. `onProbeAck` caps or resets it. */
   private tries = 0;
+  /** The time of the first timeout since the peer last responded; null before it. */
+  private retransmittingSince: Micros | null = null;
   /** The retransmission timer, or null. A program's exit discards it, so `Connection.orphan` restarts it. */
   private timer: Timer | null = null;
   /**
@@ -170,6 +175,7 @@ export class Sender {
   private onProbeAck(): void {
     this.isBlocked = this.peerWindow === 0;
     this.tries = this.isBlocked ? Math.min(this.tries, MAX_PROBE_TRIES) : 0;
+    this.retransmittingSince = null;
     if (this.isBlocked) return;
     this.retransmit();
     this.restartTimer();
@@ -202,7 +208,8 @@ export class Sender {
     this.timer = this.path.after(this.rto.timeoutAfter(this.tries, this.hasSeveralInFlight), () => {
       this.timer = null;
       this.tries += 1;
-      if (this.tries > MAX_TRIES) {
+      this.retransmittingSince ??= this.path.now;
+      if (this.path.now - this.retransmittingSince >= MAX_RETRANSMISSION_TIME) {
         this.path.onRetriesExhausted();
         return;
       }
@@ -238,6 +245,7 @@ export class Sender {
     if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.path.now - last.sentAt);
     this.acknowledged = bytes;
     this.tries = 0;
+    this.retransmittingSince = null;
     this.isBlocked = false;
     if (bytes < this.recoveryPoint) this.retransmit();
     this.restartTimer();
