@@ -92,6 +92,9 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
 export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & JunitOptions {
   return {
     scenario: scenarioOf(raw),
+    ...(raw.scenario === DEFAULT_SYSTEM.catalogue.standard &&
+      raw.properties !== undefined &&
+      raw.mutant === undefined && { keepsScenario: true }),
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
     durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
     config: raw.config?.map((path) => pathValue('--config', path)) ?? null,

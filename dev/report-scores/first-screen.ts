@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { scenarioOption } from '../../runner/mutants/mutant-search.ts';
 import { bundleOf } from '../bundle/build.mjs';
 import { ROOT, variantScripts } from '../bundle/bundle.mjs';
 import type { Bug } from './bugs.ts';
@@ -40,7 +41,17 @@ export async function firstFailure(bug: Bug, { seeds, shrinks }: Search): Promis
   try {
     for (const { path, contents } of scripts) writeFileSync(path, contents);
     const { code, output } = await run([
-      ...[file, '--scenario', bug.scenario, '--seeds', seeds, '--until-failure', '--jobs', '1', '--out', out],
+      ...[
+        file,
+        ...scenarioOption(bug.scenario),
+        '--seeds',
+        seeds,
+        '--until-failure',
+        '--jobs',
+        '1',
+        '--out',
+        out,
+      ],
       ...(bug.properties === null ? [] : ['--properties', bug.properties]),
       ...(shrinks ? [] : ['--no-shrink']),
     ]);

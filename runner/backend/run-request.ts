@@ -9,6 +9,8 @@ import type { KeyValue } from './key-value.ts';
 export interface RunOptions {
   /** Name of a scenario, path of its file, or path of a module that defines a system. */
   readonly scenario: string;
+  /** Set if the user has named the default scenario beside `properties`, so that those do not replace it with another. */
+  readonly keepsScenario?: true;
   /** The cluster size that overrides the scenario's, or null. */
   readonly nodes: number | null;
   /** The length of the fault phase that overrides the scenario's, or null. */
@@ -137,8 +139,16 @@ export interface GateIdentity {
 export const DEFAULT_OUT = 'reports/out';
 
 /** Returns the options that override settings of the scenario. */
-export function changesOf({ nodes, durationMicros, config, properties, keys }: RunOptions): ScenarioChanges {
-  return { nodes, durationMicros, config, properties, ...(keys && { keys }) };
+export function changesOf(options: RunOptions): ScenarioChanges {
+  const { nodes, durationMicros, config, properties, keys, keepsScenario } = options;
+  return {
+    nodes,
+    durationMicros,
+    config,
+    properties,
+    ...(keys && { keys }),
+    ...(keepsScenario && { keepsScenario }),
+  };
 }
 
 /** Identifies a trace file, and the code that it is to be run with. */

@@ -107,6 +107,8 @@ export interface ScenarioChanges extends ScenarioChoices {
   readonly config: readonly string[] | null;
   /** Values for keys of the scenario, which override the configuration too. Absent if there are none. */
   readonly keys?: readonly KeyValue[];
+  /** See `RunOptions.keepsScenario`. */
+  readonly keepsScenario?: true;
   /** Set if a run continues after it has missed an objective on a measure, so that its measures are complete. */
   readonly measuresToEnd?: true;
   /** Whether a single run must exercise all that a campaign of a built-in scenario must. Default: false. */

@@ -1,4 +1,5 @@
 import type { ErrorDocument, MutantFinding } from '../../reports/index.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { ProcessResult, Host } from '../host/host.ts';
@@ -153,8 +154,9 @@ export async function seedsFailingWithoutBug(
   return failures.map(({ seed }) => seed);
 }
 
-/** The option that names a scenario, or a system. */
-function scenarioOption(scenario: string): readonly string[] {
+/** The option that names a scenario, or a system. The default is not named, so that it gives way where a property needs another. */
+export function scenarioOption(scenario: string): readonly string[] {
+  if (scenario === DEFAULT_SYSTEM.catalogue.standard) return [];
   return [isSystemPath(scenario) ? '--system' : '--scenario', scenario];
 }
 

@@ -8,7 +8,7 @@ import type { KeyValue } from '../backend/key-value.ts';
 export function rerunOptions(request: RunOptions): string[] {
   const options: string[] = [];
   if (isSystemPath(request.scenario)) options.push('--system', request.scenario);
-  else if (request.scenario !== DEFAULT_SYSTEM.catalogue.standard)
+  else if (request.scenario !== DEFAULT_SYSTEM.catalogue.standard || request.keepsScenario === true)
     options.push('--scenario', request.scenario);
   if (request.upgradeFrom !== undefined) options.push('--upgrade-from', request.upgradeFrom);
   if (request.nodes !== null) options.push('--nodes', String(request.nodes));

@@ -62,6 +62,12 @@ describe('the default scenario', () => {
     expect(planOf('chaos', changes)).toEqual(planOf('swarm', changes));
   });
 
+  it('stays if it is named beside a property that it does not always exercise', async () => {
+    const argv = ['--scenario', 'chaos', '--properties', 'figure-eight', '--nodes', '2', '--duration', '1m'];
+    await sandbox.run(createBackend(sandbox.host()), ...argv, '--seeds', '1..1', '--jobs', '1');
+    expect(sandbox.stdout).toMatch(/^\w+ {2}chaos: 1 run/);
+  });
+
   it('names the scenario that ran in the heading of a run, its replay and a campaign', async () => {
     const run = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
     const options = ['--nodes', '1', '--duration', '5s'];

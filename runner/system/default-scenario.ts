@@ -1,6 +1,7 @@
-import type { CommonScenario, ScenarioChoices } from '../../sim/index.ts';
+import type { CommonScenario } from '../../sim/index.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
+import type { ScenarioChanges } from '../backend/simulation-backend.ts';
 import { loadScenario } from '../files/scenario-loader.ts';
 import { propertyChoice } from './checked-properties.ts';
 
@@ -20,7 +21,7 @@ export interface ChosenScenario {
  * @param root the directory to which the scenario paths of known bugs are relative
  */
 export function defaultScenario(
-  given: ScenarioChoices,
+  given: ScenarioChanges,
   mutant: Mutant | undefined,
   root: string,
 ): ChosenScenario {
@@ -28,7 +29,7 @@ export function defaultScenario(
   const { standard: name } = catalogue;
   const isFilter =
     given.properties !== null && propertyChoice(given.properties, form.plainest, form).isFilter;
-  const choices = isFilter ? { ...given, properties: null } : given;
+  const choices = isFilter || given.keepsScenario === true ? { ...given, properties: null } : given;
   const read = (nameOrPath: string): CommonScenario => loadScenario(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },
