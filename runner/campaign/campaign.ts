@@ -258,7 +258,8 @@ async function savedProgress(
     }
   }
   // A user who forgets --resume must not lose hours of work.
-  host.progress.notes([`starting over: ${why} is kept in ${String(record.setAside())}`]);
+  const aside = record.setAside();
+  if (aside !== null) host.progress.notes([`starting over: ${why} is kept in ${aside}`]);
   return null;
 }
 

@@ -177,7 +177,6 @@ async function runRows(
       { from: 0, to: total - 1 },
       {
         more: () => !interrupt.pressed(),
-        ready: (finished) => progress.update({ done: finished, failures, elapsedMs: host.clock() - start }),
         enough: () => false,
         async take(run) {
           const at = done % rows.length;
@@ -191,6 +190,7 @@ async function runRows(
           done += 1;
           if (run.result.violation !== null && !row.tally.objectives.has(run.result.violation.property))
             failures += 1;
+          progress.update({ done, failures, elapsedMs: host.clock() - start });
         },
       },
     );

@@ -12,6 +12,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { FakeBackend, resultOf } from '../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { moveIfPresent } from './earlier-output.ts';
 
 /** The scenario is named chaos whichever file it is read from, as are the scenarios shrunk from chaos. */
 class NamedChaos extends FakeBackend {
@@ -147,4 +148,16 @@ describe('--junit exits with code 2 instead of replacing an input file', () => {
       expect(bench.runs).toEqual([]);
     },
   );
+});
+
+it('leaves a file in place that another command is still writing', async () => {
+  await run('--seed', '17');
+  writeFileSync(path('reports/out/chaos-17/shrunk/trace.jsonl.99.tmp'), '');
+  await run('--seed', '17');
+  expect(existsSync(path('reports/out/chaos-17/shrunk/trace.jsonl.99.tmp'))).toBe(true);
+  expect(readdirSync(path('reports/out/chaos-17.old/shrunk'))).toContain('trace.jsonl');
+});
+
+it('accepts that another command has already moved a file', () => {
+  expect(moveIfPresent(path('gone'), path('aside'))).toBe(false);
 });

@@ -11,7 +11,7 @@ import type { ProtectedFiles } from './inputs.ts';
  * @throws {CommandError} of kind `output`
  */
 export function setAside(directory: string, inputs: ProtectedFiles, names?: readonly string[]): void {
-  const entries = entriesOf(directory).filter((name) => names?.includes(name) ?? !name.endsWith('.tmp'));
+  const entries = entriesOf(directory).filter((name) => names?.includes(name) ?? !isUnfinished(name));
   const stays = (name: string): boolean => inputs.isWithin(join(directory, name));
   if (entries.every(stays)) return;
   try {
@@ -19,11 +19,35 @@ export function setAside(directory: string, inputs: ProtectedFiles, names?: read
     for (const name of entries) {
       const [from, to] = [join(directory, name), join(aside, name)];
       if (stays(name)) cpSync(from, to, { recursive: true });
-      else renameSync(from, to);
+      else moveFinished(from, to);
     }
   } catch (error) {
     throw new CommandError('output', `cannot move ${directory} aside: ${reasonOf(error)}`, { cause: error });
   }
+}
+
+/** Renames a file, unless another command with the same output has just moved it. Returns whether it has. */
+export function moveIfPresent(from: string, to: string): boolean {
+  try {
+    renameSync(from, to);
+    return true;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return false;
+    throw error;
+  }
+}
+
+/** Moves a file or a directory, apart from the files in it that another command is still writing. */
+function moveFinished(from: string, to: string): void {
+  const entries = entriesOf(from);
+  if (!entries.some(isUnfinished)) return void moveIfPresent(from, to);
+  mkdirSync(to);
+  for (const name of entries.filter((each) => !isUnfinished(each)))
+    moveFinished(join(from, name), join(to, name));
+}
+
+function isUnfinished(name: string): boolean {
+  return name.endsWith('.tmp');
 }
 
 function entriesOf(directory: string): string[] {

@@ -34,7 +34,9 @@ export function workStatus(work: WorkDone, share: number, labels: WorkLabels, wi
   const { total, what, atMost } = labels;
   const failed = failures === 0 ? 'no failures' : failures === 1 ? '1 failure' : `${failures} failures`;
   const left = share > 0 ? formatLeft((elapsedMs * (1 - share)) / share) : '';
-  const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : formatStates(statesSeen);
+  // The count is only of use while some are missing, and the reader may have declared none of them.
+  const seen =
+    statesSeen === undefined || statesSeen.states === statesSeen.seen ? '' : formatStates(statesSeen);
   return fitLine(
     [
       { text: total === null ? `${done} ${what}` : `${done} of ${total} ${what}`, rank: 1 },

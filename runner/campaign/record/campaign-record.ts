@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { joinPath } from '../../../reports/paths.ts';
 import type { CampaignTally } from '../../../reports/index.ts';
@@ -7,6 +7,7 @@ import { runDirectory } from '../../../reports/index.ts';
 import { CommandError, messageOf } from '../../host/command-error.ts';
 import type { CampaignRequest } from '../../backend/run-request.ts';
 import { changedInput } from '../../backend/external-inputs.ts';
+import { moveIfPresent } from '../../files/earlier-output.ts';
 import { writeFileWhole } from '../../files/output-file.ts';
 import type { Host } from '../../host/host.ts';
 import { isSystemPath } from '../../files/system-path.ts';
@@ -78,8 +79,8 @@ export class CampaignRecord {
     // Do not overwrite a record that was set aside earlier.
     for (let next = 2; existsSync(joinPath(this.directory, this.name + ending)); next += 1)
       ending = `.old${next}`;
-    renameSync(joinPath(this.directory, this.name), joinPath(this.directory, this.name + ending));
-    return this.shown + ending;
+    const path = joinPath(this.directory, this.name);
+    return moveIfPresent(path, path + ending) ? this.shown + ending : null;
   }
 
   /**
@@ -211,7 +212,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     mutant,
   } = request;
   return {
-    '--scenario': request.scenario,
+    '--scenario': request.keepsScenario === true ? `${request.scenario}, named` : request.scenario,
     '--seeds': `${from}..${to ?? ''}`,
     // A shard's record has the hashes of its runs, which the record of a plain campaign over the same seeds
     // lacks.

@@ -10,7 +10,6 @@ async function withSlowSeed({ enough = Infinity, faulty = Infinity, wantsMore = 
     started: 0,
     startedMeanwhile: 0,
     taken: 0,
-    done: 0,
     isStopped: false,
     error: null as string | null,
   };
@@ -29,7 +28,6 @@ async function withSlowSeed({ enough = Infinity, faulty = Infinity, wantsMore = 
     { from: 1, to: 1100 },
     {
       more: () => wantsMore,
-      ready: (done) => void (seen.done = done),
       take: ({ seed }) => {
         if (seed === seen.taken + 1) seen.taken = seed;
         return Promise.resolve();
@@ -44,7 +42,7 @@ it.each([
   [
     'runs at most 1,024 seeds ahead of a slow one',
     {},
-    { startedMeanwhile: 1029, taken: 1100, done: 1100, isStopped: false },
+    { startedMeanwhile: 1029, taken: 1100, isStopped: false },
   ],
   [
     'discards the runs that are ahead once there are enough',

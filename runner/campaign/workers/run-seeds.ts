@@ -11,10 +11,6 @@ const MAX_AHEAD = 1_024;
 interface SeedRunConsumer {
   /** Whether more runs are wanted. It is called before each chunk except the first. */
   more(): boolean;
-  /**
-   * Called when a chunk finishes, possibly before earlier ones. `done` is the total number of finished runs.
-   */
-  ready(done: number): void;
   /** Takes the runs, each once, in order of seed. */
   take(run: CompletedRun): Promise<void>;
   /**
@@ -38,7 +34,6 @@ export async function runSeeds(
   // `waiting` holds the finished chunks by their first seed, and `due` is the next seed for the consumer.
   const waiting = new Map<number, CompletedRange>();
   let due = seeds.from;
-  let done = 0;
   let taking = false;
   // Set by an error or `enough`, and discards the running chunks. If only `more` is false, they still count.
   let ended = false;
@@ -92,8 +87,6 @@ export async function runSeeds(
         // Nothing after a seed without a verdict counts.
         if (completed.fault !== null) chunks.endAt(chunk.from);
         waiting.set(chunk.from, completed);
-        done += completed.runs.length;
-        consumer.ready(done);
         await takeDue();
         while (!ended && chunks.upcoming - due > MAX_AHEAD) {
           await new Promise<void>((go) => {

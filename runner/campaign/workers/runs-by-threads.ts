@@ -35,15 +35,11 @@ export async function runsByThreads(
   return {
     async count(): Promise<readonly SlowSeed[]> {
       const repeatCheck = new RepeatCheck(scenario, setup.rerun, host);
-      const known = tally.runs;
       // A resumed campaign may already meet its stop condition.
       const wanted = isSatisfied() ? { from: seeds.from, to: seeds.from - 1 } : seeds;
       try {
         await runSeeds(pool, wanted, {
           more: () => !interrupt.pressed() && (request.forMs === null || elapsed() < request.forMs),
-          ready: (done) => {
-            progress.update({ done: known + done, elapsedMs: elapsed(), ...tally.progress });
-          },
           enough: isSatisfied,
           take: async (run) => {
             inputs.add(run.inputs);
@@ -63,6 +59,7 @@ export async function runsByThreads(
             if (run.reached !== undefined) course.pointTally?.add(run.reached);
             course.hashes?.push(run.result.hash);
             course.saveIfDue();
+            progress.update({ done: tally.runs, elapsedMs: elapsed(), ...tally.progress });
           },
         });
       } catch (error) {
