@@ -41,6 +41,12 @@ describe('the --junit file', () => {
     expect(readdirSync(join(sandbox.directory, 'results/a'))).toEqual(['r.xml']);
   });
 
+  it("names the user's scenario as the file to annotate", async () => {
+    await run('--seed', '17', '--scenario', './scenarios/mine.yaml');
+    expect(await schemaErrors(written())).toEqual([]);
+    expect(xmlRoot(written()).children[0]?.attributes['file']).toBe('scenarios/mine.yaml');
+  });
+
   it('names the version, the code and the build in each suite', async () => {
     await run('--seed', '17');
     const [properties] = xmlRoot(written()).children[0]?.children ?? [];

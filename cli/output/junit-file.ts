@@ -3,6 +3,7 @@ import type { Stats } from 'node:fs';
 import { resolve } from 'node:path';
 import { suiteWithError, emptySuite, junitDocument } from '../../reports/index.ts';
 import type { JunitSuite } from '../../reports/index.ts';
+import { relativePath } from '../../reports/paths.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
@@ -17,6 +18,8 @@ import { COMPLETED } from '../../reports/junit/junit-suite.ts';
 export class JunitFile {
   private readonly path: string | null;
   private readonly fixed: JunitSuite['properties'];
+  /** The system or scenario that the command reads, if it is the user's. */
+  private readonly source: Pick<JunitSuite, 'file'>;
   /** The latest results. Before the first one, the suite is empty. */
   private suite = emptySuite('command');
   private earlier: readonly JunitSuite[] = [];
@@ -33,6 +36,8 @@ export class JunitFile {
     inputs: readonly string[] = [],
   ) {
     this.path = path === null ? null : resolve(directory, path);
+    const file = inputs.find((input) => /\.(?:[cm]?[jt]s|ya?ml)$/.test(input));
+    this.source = file === undefined ? {} : { file: relativePath(directory, resolve(directory, file)) };
     this.fixed = [
       ['lockstep', version],
       ['code', codeDigest],
@@ -87,7 +92,7 @@ export class JunitFile {
 
   private write(path: string): void {
     const suites = [...this.earlier, this.suite].map((suite) => {
-      return { ...suite, properties: [...this.fixed, ...suite.properties] };
+      return { ...suite, ...this.source, properties: [...this.fixed, ...suite.properties] };
     });
     writeFileWhole(path, junitDocument(suites));
   }

@@ -40,10 +40,11 @@ export function junitDocument(suites: readonly JunitSuite[]): string {
 }
 
 function suiteElement(suite: JunitSuite): object {
-  const { name, properties, cases, output } = suite;
+  const { name, file, properties, cases, output } = suite;
   return {
     ...attributes({
       name,
+      ...(file !== undefined && { file }),
       tests: String(cases.length),
       failures: String(countCases(suite, 'failure')),
       errors: String(countCases(suite, 'error')),

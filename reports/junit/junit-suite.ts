@@ -2,6 +2,8 @@
 export interface JunitSuite {
   /** The scenario's name (with the seed, for a single run), or `mutants`. */
   readonly name: string;
+  /** The user's system or scenario, as a relative path. Reporters annotate it, and otherwise guess a file from a name. */
+  readonly file?: string;
   /** The suite's metadata, such as its seeds and its hash. */
   readonly properties: readonly (readonly [name: string, value: string])[];
   readonly cases: readonly JunitCase[];
