@@ -143,6 +143,7 @@ export class MariaMachine {
         if (this.isStale)
           for (const note of await watched.check(this.adminSession)) program.kernel.note(note);
         watched.emptyTables.record(program);
+        watched.results.record(program);
         if (watched.stateOutcome !== null) recordQuery(program, 'the state', ...watched.stateOutcome);
       } catch (error) {
         throw server.explainError(error);

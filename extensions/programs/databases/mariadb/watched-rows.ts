@@ -18,7 +18,7 @@ export class WatchedRows {
   stateOutcome: readonly [query: string, problem: string | null] | null = null;
   readonly emptyTables: EmptyTables;
   private readonly watched: WatchedQueries;
-  private readonly results = new InvariantResults();
+  readonly results = new InvariantResults();
 
   constructor(watched: WatchedQueries) {
     this.watched = watched;

@@ -132,6 +132,7 @@ export class MongoMemberProtocol implements ServerProtocol {
       definitionOf: () => Promise.resolve('table'),
     });
     this.emptyTables.record(this.program);
+    this.results.record(this.program);
   }
 
   private async exists(name: string): Promise<boolean> {

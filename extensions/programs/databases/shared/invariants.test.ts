@@ -1,4 +1,6 @@
 import { expect, it, vi } from 'vitest';
+import { MockProgram } from '../../properties/testing/mock-program.ts';
+import { programsByState } from '../../runtime/program-states.ts';
 import { InvariantResults, databaseInvariants, invariant } from './invariants.ts';
 
 const note = { kind: 'invariant', sentence: 'it holds', broken: [] };
@@ -41,4 +43,19 @@ it.each([
   expect(violations).toEqual(
     messages.map((message) => ({ node: 3, others: [], message, expected: 'it holds', seen: SEEN })),
   );
+});
+
+it('counts each run of the query as a check, although only the first has a note', () => {
+  const [server, results] = [new MockProgram(0, ['db'], { now: 0 }), new InvariantResults()];
+  programsByState.set(server, server.running);
+  let checks = 0;
+  const monitor = invariant('it holds').monitor(
+    { state: () => server },
+    { exercise: (_id: string, times = 1) => void (checks += times) },
+  );
+  for (const result of [[], [], [], unavailable, unavailable])
+    for (const each of results.update('it holds', result)) monitor.onNote?.(0, each);
+  results.record(server.running);
+  monitor.onEnd?.();
+  expect(checks).toBe(3);
 });

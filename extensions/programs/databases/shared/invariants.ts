@@ -44,16 +44,31 @@ export function isInvariantNote(note: unknown): note is InvariantNote {
   return typeof note === 'object' && note !== null && 'kind' in note && note.kind === 'invariant';
 }
 
+/** By the node list of a world: how often each invariant's query has confirmed its last result, which needs no note. */
+const confirmations = new WeakMap<readonly string[], Map<string, number>>();
+
 /** The last result of each invariant of a database. */
 export class InvariantResults {
   private readonly results = new Map<string, readonly Row[] | UnavailableResult>();
+  /** The sentence of each confirmation that is not in its run's count yet. */
+  private readonly confirmed: string[] = [];
 
   /** Stores an invariant's result, and returns a note if it differs from the previous one. */
   update(sentence: string, result: readonly Row[] | UnavailableResult): readonly InvariantNote[] {
-    if (isDeepStrictEqual(result, this.results.get(sentence))) return [];
+    if (isDeepStrictEqual(result, this.results.get(sentence))) {
+      if (!('cause' in result)) this.confirmed.push(sentence);
+      return [];
+    }
     this.results.set(sentence, result);
     const found = 'cause' in result ? { broken: [], unavailable: result } : { broken: result };
     return [{ kind: 'invariant', sentence, ...found }];
+  }
+
+  /** Adds the confirmations so far to the count of the server's run. */
+  record({ kernel }: RunningProgram): void {
+    const counts = confirmations.get(kernel.nodes) ?? new Map<string, number>();
+    confirmations.set(kernel.nodes, counts);
+    for (const sentence of this.confirmed.splice(0)) counts.set(sentence, (counts.get(sentence) ?? 0) + 1);
   }
 }
 
@@ -101,6 +116,8 @@ function invariantsProperty(
           report.violate(id, { node, others: [], message, expected: note.sentence, seen });
         },
         onEnd() {
+          for (const [each, times] of (server && confirmations.get(server.kernel.nodes)) ?? [])
+            if (covers(each)) report.exercise(id, times);
           for (const message of unavailable.values()) report.excuse?.(id, QUERY_FAILS, message);
           const covered = [...(server === undefined ? [] : emptyTablesIn(server))].filter(([each]) =>
             covers(each),

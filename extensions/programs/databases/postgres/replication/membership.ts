@@ -55,6 +55,7 @@ export class Membership implements ServerSource {
         afterRound: async (server) => {
           for (const note of await this.inherited.check(server)) program.kernel.note(note);
           this.inherited.emptyTables.record(program);
+          this.inherited.results.record(program);
         },
       };
     };
