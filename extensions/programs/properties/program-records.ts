@@ -1,5 +1,12 @@
 import { PROGRAM_ENDED } from '../../../sim/index.ts';
-import type { Finding, NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../../sim/index.ts';
+import type {
+  Finding,
+  Micros,
+  NodeIndex,
+  ProcessTypes,
+  ProgramRecord,
+  RunObserver,
+} from '../../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
@@ -14,7 +21,7 @@ import type { ErrorSummary } from '../runtime/tolerated-errors.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 import { programOf } from '../runtime/program-states.ts';
-import { isServiceFault } from '../services/service-faults.ts';
+import { UndisturbedTime } from './undisturbed-time.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -29,6 +36,8 @@ interface Exits {
   /** Whether only the option `restart` has kept one of them from failing the run, and no fault explains it. */
   readonly isUnexplained: boolean;
   readonly error: ErrorSummary;
+  /** The time of the last one. */
+  readonly at: Micros;
 }
 
 /** How a program has exited. */
@@ -66,10 +75,10 @@ export function programRecords(): RunObserver<ProcessTypes> {
   /** The exits by node and error. */
   const exits = new Map<string, Exits>();
   const tail = new LogTail();
-  let hasFault = false;
   return {
     watches: [
       (view) => {
+        const undisturbed = new UndisturbedTime(view);
         const recordStart = (node: NodeIndex): void => {
           const record = records.get(node) ?? { node: view.name(node), starts: 0, ends: 0, lastError: null };
           record.starts += 1;
@@ -77,11 +86,10 @@ export function programRecords(): RunObserver<ProcessTypes> {
           logged.delete(node);
         };
         return {
-          parts: [tail],
+          parts: [tail, undisturbed],
           onStart: recordStart,
-          onFault: () => void (hasFault = true),
           onNote(node, observed) {
-            hasFault ||= isServiceFault(observed);
+            const { hasFault } = undisturbed;
             const note = observed as LogNote | EndNote | StartNote | null;
             if (note?.kind === 'start') recordStart(node);
             if (note?.kind === 'log' && note.level === 'error') logged.set(node, note.text);
@@ -115,6 +123,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
                 canBeNamed: isUncaught ? isBlanket : !isReadyMade,
                 isUnexplained,
                 error,
+                at: view.now,
               });
           },
         };
@@ -157,6 +166,7 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
         kind: PROGRAM_ENDED,
         key,
         subjects: [node],
+        atMicros: exits.at,
         text: `${node} ${formatExits(exits)}: ${formatError(error)}`,
         ...(exits.canBeNamed && { remedy: NAME_THE_ERROR }),
         ...(exits.isUnexplained && { remedy: UNEXPLAINED_EXIT }),

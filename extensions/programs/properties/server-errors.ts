@@ -1,4 +1,4 @@
-import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
+import type { Micros, ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { hintFor } from '../runtime/hints.ts';
@@ -22,18 +22,22 @@ interface LoggedError {
  */
 export function serverErrors(): RunObserver<ProcessTypes> {
   /** The first response for which the server has logged a reason, or else the first of all. */
-  let example: { readonly response: string; readonly reason: string | undefined } | null = null;
+  let example: {
+    readonly response: string;
+    readonly reason: string | undefined;
+    readonly at: Micros;
+  } | null = null;
   let times = 0;
   /** The last error that each node's program has logged. */
   const logged = new Map<string, LoggedError>();
   /** What the server had logged when a server error arrived, by the event of its request. */
   const reasons = new Map<number, string | undefined>();
-  const record = ({ response, requestEvent }: Operation): void => {
+  const record = ({ response, requestEvent, requestedAt }: Operation): void => {
     const { status = 0, method = '', url = '' } = Object(response) as HttpResponse;
     const reason = reasons.get(requestEvent);
     times += 1;
     if (example === null || (example.reason === undefined && reason !== undefined))
-      example = { response: `${method} ${url} returned status ${status}`, reason };
+      example = { response: `${method} ${url} returned status ${status}`, reason, at: requestedAt };
   };
   const ignore = (): void => {};
   return {
@@ -55,14 +59,16 @@ export function serverErrors(): RunObserver<ProcessTypes> {
     ],
     findings() {
       if (example === null) return {};
-      const { response, reason } = example;
+      const { response, reason, at: atMicros } = example;
       const summary =
         times === 1 ? response : `${response}; ${times} unexplained responses in this run had a 5xx status`;
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
       return {
-        findings: [{ kind: 'server-error', subjects: [], text, ...(hint !== undefined && { remedy: hint }) }],
+        findings: [
+          { kind: 'server-error', subjects: [], text, atMicros, ...(hint !== undefined && { remedy: hint }) },
+        ],
       };
     },
   };

@@ -10,7 +10,9 @@ import {
   hasSilenceInRecovery,
 } from './silent-connections.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
+import type { MockProgram } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
+import { UndisturbedTime } from './undisturbed-time.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 
 const HUB = `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);`;
@@ -248,6 +250,16 @@ function silenced(isNamed: boolean) {
   world.at(2).note(ANN, { kind: 'blackhole', client: ANN, server: DB, connection: end.id, address: 'db:80' });
   return { world, ann, bob, db, end };
 }
+
+it('disturbs the nodes that depend on a silent connection until that is given up', () => {
+  const { world, ann, db } = silenced(false);
+  const time = new UndisturbedTime(world.worldView);
+  world.at(20);
+  expect([ANN, BOB].map((node) => time.holdsSince(15 * SECOND, node))).toEqual([false, true]);
+  for (const each of [ann, db] as MockProgram[]) each.kernel.ports.established.length = 0;
+  world.at(30);
+  expect([15, 25].map((since) => time.holdsSince(since * SECOND, ANN))).toEqual([false, true]);
+});
 
 it.each([
   [false, true, 'it still had it open 10 min later'],

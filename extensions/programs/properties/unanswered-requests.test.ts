@@ -39,6 +39,7 @@ it('requests without a response are reported, unless a fault may have affected t
 
 it.each([
   ['listens late', 'setTimeout(() => server.listen(80), 1500)', undefined],
+  ['listens after all of them', 'setTimeout(() => server.listen(80), 15_000)', undefined],
   ['never listens', 'setInterval(() => {}, 1000)', 2],
   [
     'stops listening',
@@ -46,7 +47,7 @@ it.each([
     1,
   ],
 ])(
-  'counts the refused requests of a server that %s only if it has had time to start',
+  'counts the refused requests of a server that %s unless they precede its start',
   async (_, code, times) => {
     const server = programWith(`import { createServer } from 'node:http';
 const server = createServer((request, response) => response.setHeader('connection', 'close').end()); ${code}`);

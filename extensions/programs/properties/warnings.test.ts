@@ -202,8 +202,7 @@ it('counts the HTTP requests without a response that no fault explains', () => {
   world.note(DB, { kind: 'mishap', mishap: 'error' });
   fail('/a').at(10).exchange(ANN, { url: '/a' }, { status: 500 }).request(ANN, { url: '/a' }, ANN)(DOWN);
   fail('/b');
-  fail('/b').note(ANN, { kind: 'blackhole' });
-  expect(fail('/a').warnings()).toEqual([
+  expect(fail('/b').warnings()).toEqual([
     '3 of 4 requests got no response while no fault was active, most often GET /b',
   ]);
 });

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { defineSystem, signatureOf } from '../../../sim/index.ts';
 import type { AcceptedFailure } from '../../../sim/index.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
+import { program } from './program.ts';
 
 /** A peer that refuses port 1, hangs up on port 2, resets port 3, and responds once on port 4. */
 const PEER = `import { createServer } from 'node:net';
@@ -53,4 +55,37 @@ it('is accepted by its signature, and by an entry that names its message', async
     const result = await runWith(call, [{ failure, reason: 'known' }]);
     expect(result).toMatchObject({ violation: null, accepted: [{ first: { message: 'socket hang up' } }] });
   }
+});
+
+/** Runs a program whose function `open` makes a package connect a socket. Its function `user` then writes to that. */
+async function violationOfPooled(user: string, blankLines = 0) {
+  const cwd = temporaryProject({
+    'node_modules/pool/index.js': `let socket;
+exports.open = () => void (socket = require('net').connect(3, 'peer'));
+exports.query = () => void socket.write('query');`,
+    'app.js': `const pool = require('pool');
+setTimeout(function open() { pool.open(); }, 500);${'\n'.repeat(blankLines)}
+setTimeout(function ${user}() { pool.query(); }, 2000);`,
+  });
+  const nodes = { app: program('node app.js', { cwd }), peer: programWith(PEER) };
+  const { violation } = await observedRun(defineSystem({ nodes, faults: 'none', duration: '5s' }));
+  return { ...violation, signature: violation && signatureOf(violation) };
+}
+
+it("gives a pooled socket's error the signature of the function that has used it last, on whichever line", async () => {
+  const [first, moved, other] = [
+    await violationOfPooled('save'),
+    await violationOfPooled('save', 3),
+    await violationOfPooled('load'),
+  ];
+
+  expect(first.seen).toMatch(/of the socket last used by .*save \(app\.js:3:/);
+  expect(first.signature).toMatch(/last used by .*save \(app\.js\)$/);
+  expect(moved.signature).toBe(first.signature);
+  expect(other.signature).not.toBe(first.signature);
+});
+
+it("advises a listener for a program's own socket, but not for one that a package has opened", async () => {
+  expect((await runWith("net.connect(1, 'peer')")).violation?.remedy).toContain("add on('error', …) to it");
+  expect((await violationOfPooled('save')).remedy).toContain('only a fix of the package can add a listener');
 });

@@ -1,5 +1,6 @@
 import { poolsOf } from '../node/net/database-pools.ts';
 import { currentProgramOrNull } from './current.ts';
+import { originOfError } from './error-origins.ts';
 
 /**
  * Returns a hint for a program's error, or undefined. The hint points to the system definition if the
@@ -42,8 +43,17 @@ function hintForUnhandledErrorEvent(error: unknown): string | undefined {
   if (typeof enhanceStack !== 'function') return undefined;
   const [, name = 'EventEmitter'] =
     /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(enhanceStack.call(error))) ?? [];
-  const listeners = missingListeners(name, error.stack ?? '');
-  return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { tolerate: ['a part of its message'] })`;
+  const remedy = isSocketOfPackage(name, error)
+    ? 'a package has opened it, so unless that hands it to your code, only a fix of the package can add a listener'
+    : `add ${missingListeners(name, error.stack ?? '')}`;
+  return `nothing listens for the event 'error' of a ${name}: ${remedy}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { tolerate: ['a part of its message'] })`;
+}
+
+function isSocketOfPackage(emitter: string, error: Error): boolean {
+  const origin = originOfError(error);
+  if (origin?.kind !== 'socket' || !emitter.endsWith('Socket')) return false;
+  const [opener = ''] = currentProgramOrNull()?.sourceLocations?.locationsIn(origin.stack) ?? [];
+  return opener.includes('node_modules/');
 }
 
 /** A pool of pg passes on the errors of its idle connections. Those that are checked out need a listener of their own. */

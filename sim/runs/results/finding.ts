@@ -17,6 +17,8 @@ export interface Finding {
   readonly remedy?: string;
   /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
   readonly times?: number;
+  /** The true time of the occurrence that the text describes, or of the first one. The HTML report links to it. */
+  readonly atMicros?: number;
   /** Set if it reports a failed assertion of a program. Summaries list it before other exits. */
   readonly isAssertion?: true;
 }

@@ -7,6 +7,7 @@ import { forwardedFrom } from '../../os/tcp/local-ports.ts';
 import { missingServerHint } from '../../os/tcp/missing-server.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import { programOf } from '../../runtime/program-states.ts';
+import { UndisturbedTime } from '../undisturbed-time.ts';
 
 /** A node that a program has tried to reach, at first on `port`. `to` is null for one port of its own machine. */
 interface Target {
@@ -26,7 +27,6 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
   /** The handshakes in progress, by client and connection. */
   const attempts = new Map<string, Target>();
   const unknownHosts = new Map<string, ObligationResult>();
-  let hasFault = false;
   const targetOf = (from: NodeIndex, to: NodeIndex | null, port: number | string): Target => {
     const id = `the connection from ${names[from]} to ${to === null ? `localhost:${port}` : names[to]}`;
     const target = targets.get(id) ?? { from, to, port, isReached: false, isRefused: false };
@@ -35,41 +35,44 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
   };
   return {
     watches: [
-      (view) => ({
-        onFault: () => void (hasFault = true),
-        onDeliver(from, to, payload) {
-          if (!isSegment(payload)) return;
-          const { kind, connection } = payload;
-          if (kind === 'syn') attempts.set(`${from} ${connection}`, targetOf(from, to, payload.port));
-          if (kind !== 'syn-ack' && (kind !== 'rst' || payload.to !== 'client')) return;
-          const target = attempts.get(`${to} ${connection}`);
-          attempts.delete(`${to} ${connection}`);
-          if (target === undefined) return;
-          if (kind === 'syn-ack') target.isReached = true;
-          else target.isRefused ||= !hasFault;
-        },
-        onNote(node, observed) {
-          const note = observed as UnreachedNote | null;
-          if (note?.kind !== 'unreached') return;
-          const [, host] = UNKNOWN_HOST.exec(note.message) ?? [];
-          if (host !== undefined && servers.includes(view.name(node)))
-            unknownHosts.set(`${node} ${host}`, unknownHost(view.name(node), host));
-          const [, port] = (!hasFault && LOCAL_REFUSAL.exec(note.message)) || [];
-          // A program may probe other ports of its machine than those of well-known servers.
-          if (port !== undefined && missingServerHint(Number(port)) !== '')
-            targetOf(node, null, Number(port)).isRefused = true;
-        },
-        onEnd() {
-          for (const local of [...targets.values()].filter(({ to }) => to === null)) {
-            const kernel = programOf(view.state(local.from))?.kernel;
-            // A port that is forwarded to another node has its own target.
-            local.isReached =
-              kernel === undefined ||
-              kernel.ports.isTaken(local.port) ||
-              forwardedFrom(kernel.out, local.port) !== null;
-          }
-        },
-      }),
+      (view) => {
+        const undisturbed = new UndisturbedTime(view);
+        return {
+          parts: [undisturbed],
+          onDeliver(from, to, payload) {
+            if (!isSegment(payload)) return;
+            const { kind, connection } = payload;
+            if (kind === 'syn') attempts.set(`${from} ${connection}`, targetOf(from, to, payload.port));
+            if (kind !== 'syn-ack' && (kind !== 'rst' || payload.to !== 'client')) return;
+            const target = attempts.get(`${to} ${connection}`);
+            attempts.delete(`${to} ${connection}`);
+            if (target === undefined) return;
+            if (kind === 'syn-ack') target.isReached = true;
+            else target.isRefused ||= !undisturbed.hasFault;
+          },
+          onNote(node, observed) {
+            const note = observed as UnreachedNote | null;
+            if (note?.kind !== 'unreached') return;
+            const [, host] = UNKNOWN_HOST.exec(note.message) ?? [];
+            if (host !== undefined && servers.includes(view.name(node)))
+              unknownHosts.set(`${node} ${host}`, unknownHost(view.name(node), host));
+            const [, port] = (!undisturbed.hasFault && LOCAL_REFUSAL.exec(note.message)) || [];
+            // A program may probe other ports of its machine than those of well-known servers.
+            if (port !== undefined && missingServerHint(Number(port)) !== '')
+              targetOf(node, null, Number(port)).isRefused = true;
+          },
+          onEnd() {
+            for (const local of [...targets.values()].filter(({ to }) => to === null)) {
+              const kernel = programOf(view.state(local.from))?.kernel;
+              // A port that is forwarded to another node has its own target.
+              local.isReached =
+                kernel === undefined ||
+                kernel.ports.isTaken(local.port) ||
+                forwardedFrom(kernel.out, local.port) !== null;
+            }
+          },
+        };
+      },
     ],
     results: () => [
       ...unknownHosts.values(),

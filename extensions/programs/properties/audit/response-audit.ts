@@ -6,7 +6,7 @@ import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import { isEngineError } from '../../runtime/tolerated-errors.ts';
-import { isServiceFault } from '../../services/service-faults.ts';
+import { UndisturbedTime } from '../undisturbed-time.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
@@ -17,22 +17,18 @@ import type { Completed } from './lasting-refusals.ts';
 /** Compares the responses of a run with what the definition says about them: expected statuses, `isServed` and timeouts. */
 export function responseAudit(run: AuditedRun): Audit {
   const completed: Completed[] = [];
-  let precedesFaults = true;
   return {
     watches: [
       (view) => {
         const periods = new ProgramFaultPeriods(view);
+        const undisturbed = new UndisturbedTime(view);
         const responses = trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
           if (isServed(operation.response) === null) return;
           const faultsEndAt = periods.endOfFaultsBefore(view.now);
-          completed.push({ ...operation, status, precedesFaults, faultsEndAt });
+          completed.push({ ...operation, status, precedesFaults: !undisturbed.hasFault, faultsEndAt });
         });
-        return {
-          parts: [periods, responses],
-          onFault: () => void (precedesFaults = false),
-          onNote: (_node, note) => void (precedesFaults &&= !isServiceFault(note)),
-        };
+        return { parts: [periods, undisturbed, responses] };
       },
     ],
     results({ properties }) {

@@ -165,3 +165,16 @@ it('an accepted failure of one function hides no failure of another', () => {
     { seed: 1, numRuns: 60 },
   );
 });
+
+it.each([
+  ['a slow server', 0, true],
+  ['one that waits for a connection of its pool', 1, false],
+])('advises a longer timeout only if that can help: %s', (_, waiting, isAdvised) => {
+  const world = worldWith().exchange(ANN, PAGE, { status: 200 });
+  const bob = world.start(BOB);
+  bob.pool(bob.query(world.start(DB), 'begin'))._pendingQueue.length = waiting;
+  world.onProbe = () => TIMED_OUT;
+  const { violation } = world.at(41).exchange(ANN, PAGE, TIMED_OUT).end();
+  expect(violation?.seen).toContain('no answer');
+  expect((violation?.remedy ?? '').includes('give the request more time')).toBe(isAdvised);
+});

@@ -346,6 +346,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       setAside: () => this.setAside(operation),
       violation: () => ({
         ...violationOf(
+          this.view,
           'A request never gets a response.',
           `a response within ${durationOfMicros(age)}`,
           operation,
@@ -417,6 +418,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       setAside: () => this.setAside(last),
       violation: (waited) =>
         violationOf(
+          this.view,
           'A request that succeeded before no longer succeeds.',
           `${formatOperationRequest(last)} is served as before, after ${waited} without faults`,
           last,
@@ -451,12 +453,13 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
 }
 
 function violationOf(
+  view: WorldView<ProcessTypes>,
   message: string,
   expected: string,
   failed: Operation,
   ...others: readonly Operation[]
 ): ViolationDetail {
-  const remedy = timeoutHint(failed);
+  const remedy = timeoutHint(view, failed);
   return {
     node: failed.node,
     message,

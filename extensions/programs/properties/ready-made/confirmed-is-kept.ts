@@ -157,7 +157,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const failedLater = found.length === 0 ? failedWriteAfter(lost, all, reading) : [];
         const described = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
         const { when, cause, remedy: hint } = blamingFailedWrite(described, failedLater[0]);
-        const remedy = timeoutHint(reading) ?? hint;
+        const remedy = timeoutHint(view, reading) ?? hint;
         const value = lost.value.replace(/-+$/, '');
         const violation = {
           node: reading.node,

@@ -4,6 +4,7 @@ import { CONFLICT_CLUE } from '../../../../sim/primitives/process/clue.ts';
 import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
 import { isServed, responseKind } from '../responses.ts';
 import { runningPrograms } from '../running-nodes.ts';
+import { waitsIn } from '../waits.ts';
 import { formatRequest, formatTarget } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
@@ -177,11 +178,13 @@ export function formatOperationRequest({ request }: Operation): string {
 
 /**
  * Returns the hint for an HTTP request that has exceeded its own `timeout`, or null for any other operation. A longer
- * quiet period does not help a server that is always slower than that timeout.
+ * quiet period does not help a server that is always slower than that timeout. A longer timeout does not help one that waits for
+ * a lock, a pool or a lost connection.
  */
-export function timeoutHint(operation: Operation): string | null {
+export function timeoutHint(view: WorldView<ProcessTypes>, operation: Operation): string | null {
   const [, timeout] = /^no answer within (\d+) ms/.exec(outcomeOf(operation).error ?? '') ?? [];
-  if (timeout === undefined || Number(timeout) >= SUGGESTED_TIMEOUT_MS) return null;
+  if (timeout === undefined || Number(timeout) >= SUGGESTED_TIMEOUT_MS || waitsIn(view).length > 0)
+    return null;
   return `If a response may take longer than ${timeout} ms, give the request more time, as with timeout: '${SUGGESTED_TIMEOUT_MS / 1000}s'.`;
 }
 

@@ -38,7 +38,7 @@ it.each([
     { kind: 'invariant', sentence: 'it', broken: [], unavailable: { message: 'locked' } },
     true,
   ],
-  ["now has id 'a', n 1", { kind: 'invariant', broken: [{ id: 'a', n: 1 }] }],
+  ["violates an invariant with id 'a', n 1", { kind: 'invariant', broken: [{ id: 'a', n: 1 }] }],
   ['invokes [1]', { kind: 'operation', input: [1] }],
   ['completes with 1', { kind: 'operation-ok', output: 1 }],
   ['fails an operation, with no effect', { kind: 'operation-failed' }],

@@ -163,7 +163,7 @@ export const programLabels: ReportFormatters = {
           return `cannot check ${quote(typedNote.sentence)}: ${shorten(typedNote.unavailable.message)}`;
         return typedNote.broken.length === 0
           ? `finds that ${quote(typedNote.sentence)}`
-          : `now has ${formatRows(typedNote.broken)}`;
+          : `violates an invariant with ${formatRows(typedNote.broken)}`;
       case 'operation':
         return `invokes ${shortenContent(JSON.stringify(typedNote.input))}`;
       case 'operation-ok':
