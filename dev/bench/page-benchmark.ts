@@ -48,7 +48,7 @@ const FILTERS = [
   ['Search events', 'vote granted'],
   ['Node', 'ctrl2'],
   ['Search events', ''],
-  ['Message', 'heartbeat'],
+  ['Message', 'append'],
   ['From time', '1:00'],
 ];
 
@@ -59,6 +59,7 @@ const FILTERED = `(async () => {
     const field = document.querySelector('.filters [aria-label="' + label + '"]');
     const start = performance.now();
     field.value = value;
+    if (field.value !== value) throw new Error(label + ' has no choice ' + value);
     field.dispatchEvent(new Event(field.tagName === 'SELECT' ? 'change' : 'input'));
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     times.push(performance.now() - start);

@@ -33,7 +33,7 @@ export interface OutageRuns {
  * All findings of one kind in a campaign, such as `slow-disk`, represented by the first run's finding. If the
  * findings have a count, the first one with the highest count represents them.
  */
-export type RemarkKind = Omit<Finding, 'subjects'> & RunOccurrences;
+export type RemarkKind = Omit<Finding, 'subjects' | 'atMicros'> & RunOccurrences;
 
 /** The warnings from all runs of a campaign, grouped by kind, the most frequent first. */
 export interface AttentionSummary {
@@ -64,7 +64,9 @@ export function attentionOf(
     ...(unserved && { unserved: { ...unserved, ...once } }),
     ...(outage && { outages: { runs: 1, longest: outage, seed: firstSeed } }),
     ...(recovery && { recovery: { ...recovery, seed: firstSeed } }),
-    ...(first.length > 0 && { remarks: first.map(({ subjects: _, ...remark }) => ({ ...remark, ...once })) }),
+    ...(first.length > 0 && {
+      remarks: first.map(({ subjects: _, atMicros: __, ...remark }) => ({ ...remark, ...once })),
+    }),
   };
 }
 

@@ -52,7 +52,7 @@ describe('the totals of a campaign', () => {
   const summary = tallyOf(FIRST, SECOND).summary(1);
 
   it.each([
-    '  happened   4 joins (3 accepted), 2 failovers in ≤ 3 s',
+    '  happened   4 join requests (3 granted), 2 failovers in ≤ 3 s',
     '  durations  4 outages: median 1 s, max 8 s (seed 2)',
     '  clients    12 of 19 requests served',
     '             excused: 4 for lack of a majority, 3 as still pending at the end',

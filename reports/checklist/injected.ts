@@ -62,7 +62,7 @@ export function formatPhases({ duration, recovery }: Injected): string | null {
  * than `maxKinds` kinds, only the main ones are named.
  */
 export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KINDS): string {
-  const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !isRepair(kind));
+  const all = faultsOf(faults);
   const named = all.filter(([kind]) => all.length <= maxKinds || MAIN_KINDS.includes(kind));
   const others = all.reduce((sum, entry) => sum + (named.includes(entry) ? 0 : entry[1]), 0);
   return [
@@ -72,6 +72,11 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
       ? []
       : [named.length === 0 ? formatCount(others, 'fault') : formatCount(others, 'other fault')]),
   ].join(', ');
+}
+
+/** Returns the number of faults of each kind that has any. Repairs, such as a restart, are no faults. */
+export function faultsOf(counts: Injected['faults']): readonly (readonly [kind: string, times: number])[] {
+  return Object.entries(counts).filter(([kind, times]) => times > 0 && !isRepair(kind));
 }
 
 function isRepair(kind: string): boolean {

@@ -151,3 +151,11 @@ export function formatRows(comparison: Comparison, rows: readonly ComparisonRow[
     ? `${keys[0]} ${rows.map(({ values }) => values[0]).join(', ')}`
     : rows.map((row) => formatValues(comparison, row)).join(', ');
 }
+
+/** Counts the runs of all values. */
+export function formatRuns({ rows }: Comparison): string {
+  return formatCount(
+    rows.reduce((sum, { runs }) => sum + runs, 0),
+    'run',
+  );
+}

@@ -134,7 +134,7 @@ describe('the faults and requests of a shrunk plan', () => {
   it('give the outcome of the last one in a group', () => {
     const load = [1, 2, 3, 4].map((id) => asked(id, 'cid', id, 'put', { respond: id, body: 'error' }));
     expect(stepsOf([...load, last])[0]).toBe(
-      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error, like 3 others',
+      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error (4 of them end so)',
     );
   });
 

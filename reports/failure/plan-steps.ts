@@ -163,9 +163,7 @@ function stepOfGroup(group: Group): ChainStep {
   const resultOf = ({ outcome }: Item): string | undefined => outcome?.replace(/^after .*? (?=returns)/, '');
   const alike = group.filter((item) => item !== last && resultOf(item) === resultOf(last)).length;
   const outcome =
-    last.outcome === undefined
-      ? ''
-      : ` ${last.outcome}${alike > 0 ? `, like ${formatCount(alike, 'other')}` : ''}`;
+    last.outcome === undefined ? '' : ` ${last.outcome}${alike > 0 ? ` (${alike + 1} of them end so)` : ''}`;
   const words = `${planned}; the last at ${moment(last.step.at)}${outcome}`;
   return {
     n,

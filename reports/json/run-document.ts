@@ -19,7 +19,7 @@ import type { Outcome } from '../verdict/verdict.ts';
 import { undecidedField } from '../verdict/verdict-texts.ts';
 
 /** A finding that the system reports about a run, in JSON output. */
-export type RemarkDocument = Omit<Finding, 'subjects'>;
+export type RemarkDocument = Omit<Finding, 'subjects' | 'atMicros'>;
 
 /** The `--json` output of a single run or a replay. */
 export interface RunDocument extends Partial<RunTotals> {
@@ -180,7 +180,9 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     ...totalsFields(totalsOf(report)),
     ...own?.findings,
     ...(service?.outages && { outage: outageDocument(service.outages.longest) }),
-    ...(findings.length > 0 && { remarks: findings.map(({ subjects: _, ...remark }) => remark) }),
+    ...(findings.length > 0 && {
+      remarks: findings.map(({ subjects: _, atMicros: __, ...remark }) => remark),
+    }),
     ...attemptFields(report),
     ...(service && { service: serviceDocument(service) }),
     ...own?.facts,

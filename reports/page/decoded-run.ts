@@ -51,8 +51,8 @@ export interface DecodedRun {
   readonly states: readonly ValueHistory[];
   /** All texts that describe events. */
   readonly texts: readonly string[];
-  /** Returns whether one of an event's texts is marked in a list that is parallel to `texts`. */
-  hasText(n: number, marked: readonly boolean[]): boolean;
+  /** Returns a column with 1 for each event that has one of some texts. `marked` is parallel to `texts`, and has 1 for those. */
+  eventsWithTexts(marked: Uint8Array): Uint8Array;
   /** Returns the indexes of the nodes to which an event sent a message that was lost. */
   lostOf(n: number): readonly number[];
   event(n: number): PageEvent;
@@ -89,13 +89,14 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
   const nodeOf = new Int16Array(eventCount + 1).fill(-1, 0, 1);
   const fromOf = new Int16Array(eventCount + 1);
   const causes = new Int32Array(eventCount + 1);
-  const textOf = new Int32Array(eventCount + 1);
+  /** The description of each event, followed by those of its effects. `firstText` has each event's offset. */
+  const described: number[] = [];
+  const firstText = new Int32Array(eventCount + 2);
   const messageOf = new Int32Array(eventCount + 1).fill(-1);
   const channelOf = (n: number): string =>
     channelKey((messageOf[n] ?? -1) + 1, fromOf[n] ?? -1, nodeOf[n] ?? -1);
   /** The events of each channel. */
   const channels = new Map<string, number[]>();
-  const effects: number[][] = [[]];
   const lost: number[][] = [[]];
   let known = 0;
   const nextText = (name: Column): number => {
@@ -112,8 +113,9 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     const [node, from] = [next('node'), next('from')];
     nodeOf[n] = node === 0 ? near : node - 2;
     fromOf[n] = from === 0 ? near : from - 2;
-    textOf[n] = nextText('text');
-    effects.push(Array.from({ length: next('effects') }, () => nextText('effects')));
+    described.push(nextText('text'));
+    for (let left = next('effects'); left > 0; left -= 1) described.push(nextText('effects'));
+    firstText[n + 1] = described.length;
     lost.push(Array.from({ length: next('lost') }, () => next('lost') - 1));
     messageOf[n] = next('message') - 1;
     if (messageOf[n] === -1) continue;
@@ -121,7 +123,8 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     if (channels.get(channel)?.push(n) === undefined) channels.set(channel, [n]);
   }
   const text = (number: number | undefined): string => texts[number ?? -1] ?? '';
-  const nextHistory = (events: readonly number[] = []): ValueHistory => readHistory(columns, values, events, times);
+  const nextHistory = (events: readonly number[] = []): ValueHistory =>
+    readHistory(columns, values, events, times);
   const states = nodes.map(() => {
     let event = 0;
     return nextHistory(Array.from({ length: next('recorded') }, () => (event += next('recorded'))));
@@ -133,7 +136,7 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     faults: head.faults,
     faultSpans: head.faultSpans,
     marks: head.marks ?? [],
-    story: head.story ?? { lines: [], omitted: 0 },
+    story: head.story ?? { lines: [], omitted: [] },
     logs: head.logs ?? { lines: [], omitted: 0 },
     eventCount,
     statesUntil: head.statesUntil ?? eventCount,
@@ -148,8 +151,13 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     messageOf,
     fieldsOf: (n) => histories.get(channelOf(n)) ?? null,
     texts,
-    hasText: (n, marked) =>
-      marked[textOf[n] ?? 0] === true || effects[n]?.some((each) => marked[each]) === true,
+    eventsWithTexts(marked) {
+      const column = new Uint8Array(eventCount + 1);
+      for (let n = 1; n <= eventCount; n += 1)
+        for (let at = firstText[n] ?? 0; at < (firstText[n + 1] ?? 0); at += 1)
+          if (marked[described[at] ?? 0] === 1) column[n] = 1;
+      return column;
+    },
     lostOf: (n) => lost[n] ?? [],
     event: (n) => ({
       n,
@@ -158,11 +166,16 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
       node: nodeOf[n] ?? -1,
       from: fromOf[n] ?? -1,
       cause: causes[n] ?? 0,
-      text: text(textOf[n]),
-      effects: (effects[n] ?? []).map(text),
+      text: text(described[firstText[n] ?? -1]),
+      effects: described.slice((firstText[n] ?? 0) + 1, firstText[n + 1] ?? 0).map(text),
       lost: lost[n] ?? [],
     }),
   };
+}
+
+/** Returns the number of the first event at or after a time. It exceeds `eventCount` if there is none. */
+export function eventFrom(run: DecodedRun, at: number): number {
+  return eventAt(run, at - 1) + 1;
 }
 
 /** Returns the number of the last event at or before a time, or 0 if there is none. */

@@ -23,67 +23,87 @@ interface SearchIndex {
 
 const INDEXES = new WeakMap<DecodedRun, SearchIndex>();
 
-/** Returns the numbers of the events that meet a filter, ascending. */
+/** How well a text matches a word. */
+const [ABSENT, PART, WHOLE] = [0, 1, 2];
+
+const WORD_CHARACTER = /[\p{L}\d]/u;
+
+/** Returns the numbers of the events that meet a filter, ascending. It runs at each key press, on up to millions of events. */
 export function filteredEvents(run: DecodedRun, filter: EventFilter): Int32Array {
-  const isAllowed = (
-    names: readonly string[],
-    chosen: string,
-    column: ArrayLike<number>,
-  ): ((n: number) => boolean) => {
-    const index = names.indexOf(chosen);
-    return (n) => chosen === '' || (index >= 0 && column[n] === index);
-  };
-  const [from, to] = [microsOf(filter.from, 0), microsOf(filter.to, Infinity)];
-  const conditions = [
-    isAllowed(
-      run.nodes.map(({ name }) => name),
-      filter.node,
-      run.nodeOf,
-    ),
-    isAllowed(EVENT_KINDS, filter.kind, run.kinds),
-    isAllowed(run.messageKinds, filter.message, run.messageOf),
-    (n: number) => (run.times[n] ?? 0) >= from && (run.times[n] ?? 0) <= to,
-    ...filter.words
-      .toLowerCase()
-      .split(/\s+/)
-      .filter(Boolean)
-      .map((word) => hasWord(run, word)),
-  ];
-  const found = new Int32Array(run.eventCount);
+  const [from, to] = [microsIn(filter.from.trim() || '0'), microsIn(filter.to.trim() || 'Infinity')];
+  const { times, eventCount } = run;
+  const found = new Int32Array(eventCount);
   let count = 0;
-  for (let n = 1; n <= run.eventCount; n += 1) if (conditions.every((isMet) => isMet(n))) found[count++] = n;
-  return found.subarray(0, count);
+  for (let n = 1; n <= eventCount; n += 1)
+    if ((times[n] ?? 0) >= from && (times[n] ?? 0) <= to) found[count++] = n;
+  const choices = [
+    [filter.node, run.nodes.map(({ name }) => name), run.nodeOf],
+    [filter.kind, EVENT_KINDS as readonly string[], run.kinds],
+    [filter.message, run.messageKinds, run.messageOf],
+  ] as const;
+  let events: Int32Array = found.subarray(0, count);
+  for (const [chosen, names, column] of choices)
+    if (chosen !== '') events = narrow(events, column, names.includes(chosen) ? names.indexOf(chosen) : NaN);
+  for (const word of filter.words.toLowerCase().split(/\s+/))
+    if (word !== '') events = narrow(events, eventsWith(run, word), 1);
+  return events;
+}
+
+/** Keeps the events that have a value in a column, in place. */
+function narrow(events: Int32Array, column: ArrayLike<number>, value: number): Int32Array {
+  let count = 0;
+  for (const n of events) if (column[n] === value) events[count++] = n;
+  return events.subarray(0, count);
 }
 
 /** Reads seconds, or minutes and seconds as the page prints them, such as `1:02.5`. */
-function microsOf(text: string, otherwise: number): number {
+export function microsIn(text: string): number {
   const seconds = text.split(':').reduce((sum, part) => 60 * sum + Number.parseFloat(part), 0);
-  return text.trim() === '' ? otherwise : Math.round(seconds * 1e6);
+  return Math.round(seconds * 1e6);
 }
 
-/** A word that the run has as a whole is only found as such, so that `heal` finds no health check. Any other is found as a part. */
-function hasWord(run: DecodedRun, word: string): (n: number) => boolean {
-  const { texts, captions } = INDEXES.get(run) ?? indexOf(run);
-  const names = run.nodes.map(({ name }) => name.toLowerCase());
-  const whole = new RegExp(
-    `(?<![\\p{L}\\d])${word.replace(/[$()*+./?[\\\]^{|}]/g, '\\$&')}(?![\\p{L}\\d])`,
-    'u',
-  );
-  const isWhole = (text: string): boolean => text.includes(word) && whole.test(text);
-  const matches = [names, texts, [...captions.values()]].some((all) => all.some(isWhole))
-    ? isWhole
-    : (text: string): boolean => text.includes(word);
+/**
+ * Returns a column with 1 for each event that has a word. A word that the run has as a whole is only found as such, so that
+ * `heal` finds no health check. Any other is found as a part.
+ */
+function eventsWith(run: DecodedRun, word: string): Uint8Array {
+  const { texts, captions } = searchIndexOf(run);
+  const matchesIn = (all: readonly string[]): Uint8Array => {
+    const matches = new Uint8Array(all.length);
+    all.forEach((text, at) => void (matches[at] = matchOf(text, word)));
+    return matches;
+  };
   // Few texts describe many events, so each is compared once.
-  const [inName, inText] = [names.map(matches), texts.map(matches)];
-  const captioned = new Set([...captions].flatMap(([event, text]) => (matches(text) ? [event] : [])));
-  return (n) => inName[run.nodeOf[n] ?? -1] === true || run.hasText(n, inText) || captioned.has(n);
+  const inTexts = matchesIn(texts);
+  const inNames = matchesIn(run.nodes.map(({ name }) => name.toLowerCase()));
+  const inCaptions = matchesIn([...captions.values()]);
+  const least = [inTexts, inNames, inCaptions].some((matches) => matches.includes(WHOLE)) ? WHOLE : PART;
+  const column = run.eventsWithTexts(inTexts.map((match) => Number(match >= least)));
+  if (inNames.some((match) => match >= least))
+    run.nodeOf.forEach((node, n) => void (column[n] ||= Number((inNames[node] ?? ABSENT) >= least)));
+  [...captions.keys()].forEach((n, at) => void (column[n] ||= Number((inCaptions[at] ?? ABSENT) >= least)));
+  return column;
 }
 
-function indexOf(run: DecodedRun): SearchIndex {
+function matchOf(text: string, word: string): number {
+  let match = ABSENT;
+  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+    if (!WORD_CHARACTER.test(text.charAt(at + word.length)) && !WORD_CHARACTER.test(text.charAt(at - 1)))
+      return WHOLE;
+    match = PART;
+  }
+  return match;
+}
+
+/** Returns the index in which a run's words are searched. The first call builds it, which is slow for a long run. */
+export function searchIndexOf(run: DecodedRun): SearchIndex {
+  const known = INDEXES.get(run);
+  if (known !== undefined) return known;
   const captions = new Map<number, string>();
   const add = (event: number, text: string): void =>
     void captions.set(event, `${captions.get(event) ?? ''} ${text.toLowerCase()}`);
-  for (const { event, text } of [...run.story.lines, ...run.logs.lines]) add(event, text);
+  for (const { event, text } of [...run.story.lines, ...run.story.omitted, ...run.logs.lines])
+    add(event, text);
   for (const { event, description } of [...run.marks, ...run.faultSpans]) add(event, description);
   for (const { event, words } of run.run.steps) add(event, words);
   const index = { texts: run.texts.map((text) => text.toLowerCase()), captions };

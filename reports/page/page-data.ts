@@ -1,4 +1,4 @@
-import type { FailureShare, Finding, Micros, ReportFormatters } from '../../sim/index.ts';
+import type { Clue, FailureShare, Finding, Micros, ReportFormatters } from '../../sim/index.ts';
 import type { Peak } from '../../sim/checks/property/measure.ts';
 import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
@@ -33,10 +33,14 @@ export interface PageRun {
   readonly features?: string;
   /** What happened apart from faults, such as an operator's requests. */
   readonly happened?: string;
+  /** The other rows of the terminal's summary, such as the numbers of nodes and of responses, by their labels. */
+  readonly facts?: Readonly<Record<string, string>>;
   /** Sentences about the availability and latency that clients observed, if known. */
   readonly clients?: readonly string[];
   /** The run's warnings, regardless of its verdict, each with an optional hint. */
-  readonly findings?: readonly Pick<Finding, 'text' | 'remedy'>[];
+  readonly findings?: readonly Pick<Finding, 'text' | 'reason' | 'remedy' | 'atMicros'>[];
+  /** What the run's measures mean, by their names. Similar names can stand for different times. */
+  readonly measureDescriptions?: Readonly<Record<string, string>>;
   /** The command that repeats the run. `replay` is the command that replays its trace. */
   readonly rerun: string | null;
   readonly replay: string | null;
@@ -96,6 +100,12 @@ export interface PageViolation {
   readonly waitingFor: string | null;
   /** A description of the versions that the nodes ran. Absent if there is only one version. */
   readonly versions?: string;
+  /** A hint for the fix. */
+  readonly remedy?: string;
+  /** The description of a conformance rule's violation that came before this one. */
+  readonly brokenRule?: string;
+  /** The clues, states and source lines, each kind under its label. */
+  readonly evidence?: readonly Clue[];
 }
 
 /** A node of a run. */

@@ -7,13 +7,18 @@ import { totalsOf } from '../campaign/run-totals.ts';
 import { formatActivity, formatDrawnFeatures, formatDurations } from '../text/totals.ts';
 import { checklistEntries } from '../checklist/checklist-entries.ts';
 import { crossOf } from '../checklist/checklist.ts';
-import { formatInjected } from '../checklist/injected.ts';
+import { formatInjected, formatPhases } from '../checklist/injected.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { runClientLines } from '../terminal/client-lines.ts';
+import { evidenceOf } from '../campaign/evidence.ts';
+import { unwrapped } from '../terminal/columns.ts';
+import { responseLines } from '../terminal/response-lines.ts';
+import { formatSize } from '../terminal/run-tables.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
-import { replayOf } from '../terminal/failure-summary.ts';
+import { formatBrokenRule, replayOf } from '../terminal/failure-summary.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { cluesOf } from './page-evidence.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
@@ -40,6 +45,12 @@ export interface PagedRun extends Pick<
   | 'counts'
   | 'features'
   | 'isRoutine'
+  | 'brokenRule'
+  | 'nodes'
+  | 'clientNodes'
+  | 'nodeNoun'
+  | 'clients'
+  | 'initialMembers'
 > {
   readonly result: Pick<
     RunResult,
@@ -58,14 +69,20 @@ export function pageRunOf(
   const replay = report.replay ?? replayOf(files.trace, mutant) ?? null;
   const { counts } = result;
   const chain = context?.chain ?? [];
-  const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
   const clients = runClientLines(report).map((parts) => parts.join('; '));
   const totals = totalsOf(report);
   const features = formatDrawnFeatures(totals.features);
   const happened = [formatActivity(totals.activity) ?? [], formatDurations(totals.activity, result.measures)]
     .flat()
     .join('; ');
-  const summary = report.account?.().summary ?? [];
+  const { summary = [], facts: ownFacts = {} } = report.account?.() ?? {};
+  const injected = counts && runInjected({ ...report, result: { ...result, counts } });
+  const facts = {
+    nodes: formatSize(report),
+    time: (injected && formatPhases(injected)) ?? '',
+    responses: unwrapped(responseLines(result.measures, evidenceOf(report))).join('; '),
+    ...Object.fromEntries(Object.entries(ownFacts).map(([label, lines]) => [label, lines.flat().join('; ')])),
+  };
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
   const verdict = runVerdict(report);
@@ -83,21 +100,27 @@ export function pageRunOf(
     virtualMicros: result.virtualMicros,
     faultCount: plan.faults.length,
     requestCount: plan.requests.length,
-    violation: violationOf(report, last),
+    violation: violationOf(report, chain),
     steps: chain.map(pageStepOf),
     checklist: checklistEntries(runChecklist(report)),
-    ...(counts !== undefined && {
-      injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
-    }),
+    ...(injected && { injected: formatInjected(injected, Infinity) }),
+    facts: Object.fromEntries(Object.entries(facts).filter(([, text]) => text !== '')),
     ...(features !== null && { features }),
     ...(happened !== '' && { happened }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {
-      findings: findings.map(({ text, remedy: hint }) => ({
+      findings: findings.map(({ text, reason, remedy: hint, atMicros }) => ({
         text,
+        ...(reason !== undefined && { reason }),
         ...(hint !== undefined && { remedy: hint }),
+        ...(atMicros !== undefined && { atMicros }),
       })),
     }),
+    measureDescriptions: Object.fromEntries(
+      report.properties
+        .flatMap(({ measureDescriptions = {} }) => Object.entries(measureDescriptions))
+        .filter(([measure]) => measure in result.measures),
+    ),
     rerun,
     replay,
     ...(replay?.startsWith(`${COMMAND} replay `) === true && { debug: `${replay} --break` }),
@@ -108,10 +131,13 @@ function pageStepOf({ n, at, node, isDeadline, words, changes = [] }: ChainStep)
   return { event: n, at, node, isFault: node === null && isDeadline !== true, words, changes };
 }
 
-function violationOf({ result, properties }: PagedRun, event: number): PageViolation | null {
+function violationOf(
+  { result, properties, brokenRule }: PagedRun,
+  chain: readonly ChainStep[],
+): PageViolation | null {
   const { violation, waitingFor } = result;
   if (violation === null) return null;
-  const { property, node, others } = violation;
+  const { property, node, others, remedy: hint } = violation;
   const versions = formatVersions(violation);
   const { title } = crossOf(violation, properties);
   return {
@@ -121,7 +147,10 @@ function violationOf({ result, properties }: PagedRun, event: number): PageViola
     ...violationTexts(violation),
     ...(versions !== null && { versions }),
     nodes: [...new Set(node === null ? others : [node, ...others])],
-    event,
+    event: chain.find(({ isDeadline }) => isDeadline)?.n ?? violation.event,
     waitingFor,
+    ...(hint !== undefined && { remedy: hint }),
+    ...(brokenRule !== undefined && { brokenRule: formatBrokenRule(brokenRule) }),
+    evidence: cluesOf(violation, chain),
   };
 }

@@ -31,7 +31,7 @@ function storyOf(...events: (readonly [seconds: number, fields: Fields])[]) {
   for (const [at, [seconds, fields]] of events.entries())
     storyteller.add({ n: at + 1, t: seconds * SECOND, ...fields } as TraceEvent);
   const { lines, omitted } = storyteller.story();
-  return { lines: lines.map(({ nodes, text }) => `${nodes.join()}: ${text}`), omitted };
+  return { lines: lines.map(({ nodes, text }) => `${nodes.join()}: ${text}`), omitted: omitted.length };
 }
 
 describe('the story of a run', () => {

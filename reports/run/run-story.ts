@@ -16,10 +16,10 @@ export interface StoryLine {
   readonly text: string;
 }
 
-/** The lines of a story, and the number of details that it omits because of its length. */
+/** The lines of a story, and the details that it omits because of its length. */
 export interface RunStory {
   readonly lines: readonly StoryLine[];
-  readonly omitted: number;
+  readonly omitted: readonly StoryLine[];
 }
 
 /** Nodes that do the same within this time share a line. */
@@ -81,9 +81,11 @@ export class Storyteller {
   /** Returns the story of the events so far, or of those lines that `isWanted` selects. */
   story(isWanted: (line: StoryLine) => boolean = () => true): RunStory {
     const all = [...this.lines, ...this.unfinishedLines()].filter(isWanted);
-    const kept = all.length > MAX_DETAILED_LINES ? all.filter(({ isDetail }) => !isDetail) : all;
-    const lines = kept.map(({ event, at, isFault, nodes, text }) => ({ event, at, isFault, nodes, text }));
-    return { lines, omitted: all.length - kept.length };
+    const linesThat = (areOmitted: boolean): StoryLine[] =>
+      all
+        .filter(({ isDetail }) => (isDetail && all.length > MAX_DETAILED_LINES) === areOmitted)
+        .map(({ isDetail: _, ...line }) => line);
+    return { lines: linesThat(false), omitted: linesThat(true) };
   }
 
   /** Tells an event that is a fault, the end of one, or the start of a node. */

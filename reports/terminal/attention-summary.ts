@@ -59,7 +59,12 @@ export function campaignOutageLines({ outages, recovery }: AttentionSummary): st
 }
 
 /** Formats the warnings of a campaign, each with its count and an example seed. */
-export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: AttentionSummary): string[] {
+export function campaignAttentionLines(attention: AttentionSummary): string[] {
+  return fitEntries(campaignWarnings(attention));
+}
+
+/** Describes all warnings of a campaign. */
+export function campaignWarnings({ refused, nonMembers, remarks = [] }: AttentionSummary): readonly Entry[] {
   const texts = [
     ...remarks.map(({ text, runs, firstSeed, remedy: hint }) => {
       const what = `${text} (${runs > 1 ? `${formatCount(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
@@ -73,7 +78,7 @@ export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: At
       return `${count(times)} × ${verb} ${outcomeOf(code)}: ${code} (first: seed ${firstSeed})`;
     }),
   ];
-  return fitEntries(texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry)));
+  return texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry));
 }
 
 /** The further lines of a hint are code, which must stay in one piece to be copied. */

@@ -1,6 +1,7 @@
 import { BUILT_IN, signatureOf } from '../../sim/index.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
+import { faultsOf } from '../checklist/injected.ts';
 import { formatStates, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { clearestFailure } from '../campaign/clearest-failure.ts';
 import { NOTHING_TESTED, withoutRepeatedRemarks, mayBeChance } from '../campaign/nothing-tested.ts';
@@ -106,7 +107,7 @@ export function gateSummary(
   const total = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
   const figures = [
     formatCount(summary.seeds.done, 'run') + formatAcceptedRuns(summary.accepted),
-    formatCount(total(Object.values(summary.injected?.faults ?? {})), 'fault'),
+    formatCount(total(faultsOf(summary.injected?.faults ?? {}).map(([, times]) => times)), 'fault'),
     formatCount(total(summary.properties.filter(isOwnCheck).map(({ exercised }) => exercised)), 'check'),
   ];
   const warnings = [
@@ -143,7 +144,10 @@ function summaryWith(
   const optional = (detail: Detail, lines: readonly string[]): readonly string[] =>
     has(detail) ? lines : [];
   const { events, realMs, hash, injected, checklist, totals } = summary;
-  const clients = clientLines(summary, has('service') ? formatExpectedService : formatExpectedServiceBriefly);
+  const clients = campaignClientLines(
+    summary,
+    has('service') ? formatExpectedService : formatExpectedServiceBriefly,
+  );
   const promises = summary.failures.filter(
     ({ violation }) => summary.violatedRules?.includes(violation.property) !== true,
   );
@@ -200,7 +204,7 @@ function summaryWith(
 }
 
 /** The expected service replaces the general count of unserved requests, which does not explain them. */
-function clientLines(
+export function campaignClientLines(
   { totals: { expectedService }, attention, isRoutine }: CampaignSummary,
   format: typeof formatExpectedService,
 ): string[] {

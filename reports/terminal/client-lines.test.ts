@@ -38,7 +38,7 @@ describe('the client lines of a report', () => {
 
   it.each([
     [0, 'during a fault'],
-    [23.5, '23.5 s of it while no fault was active'],
+    [23.5, 'the outage went on for 23.5 s after a fault had ended'],
   ])('name the fault before the longest outage, which outlasted that fault by %d s', (seconds, line) => {
     const fault = { name: 'crash db', at: 5 * SECOND, outlastedBy: seconds * SECOND };
     const longest = { from: 5 * SECOND, length: 24 * SECOND, fault };
@@ -48,7 +48,7 @@ describe('the client lines of a report', () => {
 
   it.each([
     [true, 'slowest recovery 23.5 s, after the end of a fault at 0:05'],
-    [false, 'slowest recovery over 23.5 s, after the end of a fault at 0:05'],
+    [false, 'slowest recovery 23.5 s or longer, after the end of a fault at 0:05'],
   ])('give the slowest recovery, and name no fault (complete: %s)', (isComplete, line) => {
     const [at, length] = [5 * SECOND, 23.5 * SECOND];
     const longest = { from: at, length: 24 * SECOND, fault: { name: 'crash db', at, outlastedBy: length } };

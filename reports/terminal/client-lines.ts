@@ -58,7 +58,7 @@ export function clientLines(
 
 /** Formats a recovery time with its start: `slowest recovery 2.3 s, after the end of a fault at 0:05`. */
 export function formatRecovery({ from, length, isComplete }: Recovery): string {
-  const time = `${isComplete ? '' : 'over '}${durationOfMicros(length)}`;
+  const time = `${durationOfMicros(length)}${isComplete ? '' : ' or longer'}`;
   return `slowest recovery ${time}, after the end of a fault at ${formatSecond(from)}`;
 }
 
@@ -70,7 +70,7 @@ export function outageFaultLines(outage: Outage | undefined, recovery: Recovery 
   const { fault } = outage ?? {};
   if (fault === undefined || (fault.name === recovery?.fault && fault.at === recovery.at)) return [];
   if (fault.outlastedBy === 0) return ['during a fault'];
-  return [`${durationOfMicros(fault.outlastedBy)} of it while no fault was active`];
+  return [`the outage went on for ${durationOfMicros(fault.outlastedBy)} after a fault had ended`];
 }
 
 /** Formats a table of the requests and latencies of each client, if there are several. */

@@ -3,6 +3,9 @@ import type { CodeLine } from '../failure/code-line.ts';
 import { TERMINAL_WIDTH, truncate } from './columns.ts';
 import type { Paint } from './paint.ts';
 
+/** The heading of the source lines behind a causal chain. */
+export const CODE_TITLE = 'Code that ran in these steps, most relevant first';
+
 /** The source lines behind a causal chain, after an empty line. */
 export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
   if (code.length === 0) return [];
@@ -12,7 +15,7 @@ export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
     const start = `  ${paint.dim(time)}  ${line.node.padEnd(nameWidth)}  `;
     return locationLines(line, start, ' '.repeat(`  ${time}  `.length + nameWidth + 2));
   });
-  return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
+  return ['', `  ${paint.bold(CODE_TITLE)}`, ...rows];
 }
 
 /**
@@ -20,15 +23,20 @@ export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
  * it can be clicked.
  */
 export function locationLines(
-  { file, line, inFunction, action }: Pick<CodeLine, 'file' | 'line' | 'inFunction' | 'action'>,
+  code: Pick<CodeLine, 'file' | 'line' | 'inFunction' | 'action'>,
   start: string,
   indent: string,
 ): string[] {
-  const location = `${file}:${line}`;
-  const text = inFunction === undefined ? action : `${inFunction}() ${action}`.trimEnd();
+  const location = `${code.file}:${code.line}`;
+  const text = formatAction(code);
   return `${indent}${location}  ${text}`.length <= TERMINAL_WIDTH
     ? [`${start}${location}  ${text}`]
     : [`${start}${location}`, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
+}
+
+/** Formats what a source line did, after the name of its function. */
+export function formatAction({ inFunction, action }: Pick<CodeLine, 'inFunction' | 'action'>): string {
+  return inFunction === undefined ? action : `${inFunction}() ${action}`.trimEnd();
 }
 
 /** The whole stacks behind those source lines that have one, in the order of time and after an empty line. */

@@ -76,6 +76,16 @@ export function wrapHanging(text: string, width: number): string[] {
     : [first, ...wrapped(rest.join(' '), width - 2).map((line) => `  ${line}`)];
 }
 
+/** Joins the lines that {@link wrapHanging} has broken, for a page that wraps them itself. */
+export function unwrapped(lines: readonly string[]): string[] {
+  return lines.length === 0
+    ? []
+    : lines
+        .join('\n')
+        .replace(/\n {2,}/g, ' ')
+        .split('\n');
+}
+
 /** Width of a terminal that every line of a summary fits into, but for commands and paths. */
 export const TERMINAL_WIDTH = 80;
 

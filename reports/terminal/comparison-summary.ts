@@ -1,5 +1,5 @@
 import { formatMeasure } from '../../sim/format/text/measure-name.ts';
-import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
+import { count, duration } from '../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../checklist/checklist-entries.ts';
 import {
   STATUS_OF,
@@ -12,6 +12,7 @@ import {
   formatKeysWithoutEffect,
   formatObjective,
   formatRowVerdict,
+  formatRuns,
   formatSubject,
   formatValues,
   statusOfRow,
@@ -48,7 +49,6 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
   const { rows, realMs, page } = comparison;
   const withVerdict = (wanted: ComparisonRow['verdict']): ComparisonRow[] =>
     rows.filter(({ verdict, runs }) => verdict === wanted && runs > 0).slice(0, MAX_DESCRIBED);
-  const runs = rows.reduce((sum, row) => sum + row.runs, 0);
   const untested = rows
     .filter((row) => row.runs > 0 && row.untested.length > 0)
     .slice(0, MAX_DESCRIBED)
@@ -81,10 +81,7 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
         ['warnings', firstLines(formatRowWarnings(comparison))],
         ['undecided', textLines([...new Set(undecided)])],
         ['untested', textLines(untested)],
-        [
-          'runs',
-          [`${formatCount(runs, 'run')} in ${duration(realMs)}; each figure is that of the worst run`],
-        ],
+        ['runs', [`${formatRuns(comparison)} in ${duration(realMs)}; each figure is that of the worst run`]],
         ['html', optionalLine(page)],
       ],
       paint.dim,

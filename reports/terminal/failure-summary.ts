@@ -52,7 +52,8 @@ export function failureSummary(
 /** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */
 export function failedHeadline(violation: Violation, report: RunReport, paint: Paint): string[] {
   const { properties, breaksOnlyRules, brokenRule } = report;
-  const rule = brokenRule === undefined ? [] : brokenRuleLines(brokenRule);
+  const rule =
+    brokenRule === undefined ? [] : wrapped(formatBrokenRule(brokenRule), 76).map((line) => `  ${line}`);
   if (properties.every((info) => info.headline === undefined && info.uncheckedHeadlines === undefined))
     return rule;
   const { title, supports } = crossOf(violation, properties);
@@ -63,9 +64,9 @@ export function failedHeadline(violation: Violation, report: RunReport, paint: P
   ];
 }
 
-function brokenRuleLines({ property, atMicros, message }: Violation): string[] {
-  const text = `The conformance rule ${property} failed first, at ${moment(atMicros)}: ${message}`;
-  return wrapped(text, 76).map((line) => `  ${line}`);
+/** Describes the violation of a conformance rule that came before the reported one. */
+export function formatBrokenRule({ property, atMicros, message }: Violation): string {
+  return `The conformance rule ${property} failed first, at ${moment(atMicros)}: ${message}`;
 }
 
 /** Returns the lines below a heading that say that these runs violate only conformance rules. */

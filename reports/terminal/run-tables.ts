@@ -35,23 +35,28 @@ export function runReport(report: RunReport, paint: Paint): string[] {
  * virtual time.
  */
 export function passedLine(report: RunReport, paint: Paint): string {
-  const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
-  const { initialMembers = nodes - clientNodes } = report;
-  const spares = nodes - clientNodes - initialMembers;
+  const { seed, result } = report;
   const accepted = (acceptedOf(result)?.runs ?? 0) > 0 ? ', with an accepted failure' : '';
   const length = `${duration(result.virtualMicros / 1000)} of virtual time${accepted}`;
   const label = outcomeLabel(runVerdict(report).outcome, paint);
-  const lineWith = (...others: string[]): string => {
-    const size = [
-      formatCount(initialMembers, nodeNoun),
-      ...others,
-      formatCount(clients + clientNodes, 'client'),
-    ];
-    return `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size.join(', ')}, ${length}`;
-  };
+  const lineWith = (withSpares: boolean): string =>
+    `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${formatSize(report, withSpares)}, ${length}`;
   // The spares are not worth a second line.
-  const whole = lineWith(formatCount(spares, 'spare'));
-  return spares > 0 && wrapAtCommas(whole).length === 1 ? whole : lineWith();
+  return lineWith(wrapAtCommas(lineWith(true)).length === 1);
+}
+
+/** Counts the nodes of a run, such as `3 controllers, 1 spare, 2 clients`. */
+export function formatSize(
+  report: Pick<RunReport, 'nodes' | 'clientNodes' | 'nodeNoun' | 'clients' | 'initialMembers'>,
+  withSpares = true,
+): string {
+  const { nodes, clientNodes = 0, nodeNoun = 'node', clients, initialMembers = nodes - clientNodes } = report;
+  const spares = nodes - clientNodes - initialMembers;
+  return [
+    formatCount(initialMembers, nodeNoun),
+    ...(withSpares && spares > 0 ? [formatCount(spares, 'spare')] : []),
+    formatCount(clients + clientNodes, 'client'),
+  ].join(', ');
 }
 
 /** Formats the tables that support a passing run's verdict, beginning with an empty line. */

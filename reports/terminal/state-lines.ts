@@ -7,6 +7,9 @@ import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
 const CHANGE_MARK = '· ';
 
+/** The heading of the states of the nodes involved in a violation. */
+export const STATES_TITLE = 'State at the violation';
+
 /** The fields that a step changed: one to a line, or as many as fit. */
 export function changeLines(changes: readonly FieldChange[], width: number, isPacked: boolean): string[] {
   const items = changes.map((change) => `${CHANGE_MARK}${formatFieldChange(change)}`);
@@ -16,11 +19,15 @@ export function changeLines(changes: readonly FieldChange[], width: number, isPa
 /** The state of the nodes involved in a violation. It starts with an empty line. */
 export function stateLines(states: readonly NodeFieldList[], paint: Paint): string[] {
   if (states.length === 0) return [];
-  const rows = states.map(({ node, fields, details }) => {
-    const items = Object.entries({ ...fields, ...details }).map(([name, value]) => `${name}: ${value}`);
-    return [node, packItems(items, '; ', SUMMARY_WIDTH)] as const;
-  });
-  return ['', `  ${paint.bold('State at the violation')}`, ...summaryFacts(rows, paint.dim)];
+  const rows = states.map(
+    (state) => [state.node, packItems(formatFields(state), '; ', SUMMARY_WIDTH)] as const,
+  );
+  return ['', `  ${paint.bold(STATES_TITLE)}`, ...summaryFacts(rows, paint.dim)];
+}
+
+/** Formats each field of a node's state as `name: value`. */
+export function formatFields({ fields, details }: NodeFieldList): string[] {
+  return Object.entries({ ...fields, ...details }).map(([name, value]) => `${name}: ${value}`);
 }
 
 /** Puts as many items on each line as fit, and splits only an item that is wider than a line. */

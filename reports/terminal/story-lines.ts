@@ -38,8 +38,11 @@ export function storyLines(
   });
   return [
     ...columns(LAYOUT, rows, paint.bold),
-    ...(omitted === 0
+    ...(omitted.length === 0
       ? []
-      : ['', `  ${formatCount(omitted, 'detail')} omitted: choose a shorter part with --from and --to.`]),
+      : [
+          '',
+          `  ${formatCount(omitted.length, 'detail')} omitted: choose a shorter part with --from and --to.`,
+        ]),
   ];
 }

@@ -19,15 +19,21 @@ export function formatMissedFeatures(features: readonly FeatureRuns[]): string |
   return `${count(features.length - missed.length)} of ${all} exercised; in no run: ${missed.join(', ')}`;
 }
 
-/** Counts what has happened, unless a measure times it: `3 joins (2 accepted), 2 snapshots installed`. Returns null if nothing has. */
+/**
+ * Counts what has happened, unless a measure times it: `3 join requests (2 granted), 2 snapshots installed`.
+ * Returns null if nothing has.
+ */
 export function formatActivity(activity: readonly Activity[]): string | null {
   const phrases = activity
     .filter(({ times, measure }) => times > 0 && measure === undefined)
-    .map(({ name, plural, times, failed = 0, maxMs }) => {
+    .map(({ name, plural, times, failed, maxMs }) => {
       // A correct system rejects many of these requests, so the others are not called failures.
-      const accepted = failed === 0 ? '' : ` (${count(times - failed)} accepted)`;
+      const granted = failed === undefined || failed === 0 ? '' : ` (${count(times - failed)} granted)`;
       const length = maxMs === undefined ? '' : ` in ${times === 1 ? '' : '≤ '}${duration(maxMs)}`;
-      return `${formatCount(times, name, plural)}${length}${accepted}`;
+      // A checklist counts joins too, but also those that no operator has requested.
+      const counted =
+        failed === undefined ? formatCount(times, name, plural) : formatCount(times, `${name} request`);
+      return `${counted}${length}${granted}`;
     });
   return phrases.length === 0 ? null : phrases.join(', ');
 }

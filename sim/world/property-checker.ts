@@ -1,5 +1,6 @@
 import type { Micros } from '../primitives/clock/micros.ts';
 import type { Clue } from '../primitives/process/clue.ts';
+import { TIER_CLUE } from '../primitives/process/clue.ts';
 import { LocatedError, STACK_CLUE } from '../primitives/process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
@@ -22,7 +23,7 @@ import { RunawayError } from '../primitives/process/runaway-error.ts';
 import type { Violation } from '../checks/property/violation.ts';
 import { acceptedProperty } from '../checks/property/accepted-failure.ts';
 import type { AcceptedFailure, AcceptedResult } from '../checks/property/accepted-failure.ts';
-import { failureSignature } from '../checks/property/failure-signature.ts';
+import { UNHANDLED_EVENT, failureSignature } from '../checks/property/failure-signature.ts';
 import type { SignatureContext } from '../checks/property/failure-signature.ts';
 import { signatureOf } from '../checks/property/signature.ts';
 import { AcceptedFailures } from './accepted-failures.ts';
@@ -186,7 +187,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     };
     if (emitter !== undefined) {
       const { kind, frame, isLastUse } = emitter;
-      const seen = `an 'error' event without a listener, of the ${kind} ${isLastUse ? 'last used by' : 'from'} ${frame}`;
+      const seen = `${UNHANDLED_EVENT}, of the ${kind} ${isLastUse ? 'last used by' : 'from'} ${frame}`;
       // Whoever holds a pooled connection uses it on several lines.
       const ofKind = isLastUse ? seen.replace(/:\d+:\d+/, '') : seen;
       // One missing listener has many messages. An entry of `accept` that names one of them still matches.
@@ -371,5 +372,5 @@ export class PropertyChecker<T extends ProcessTypes> {
 function tierClues({ tier, ruleFile = 'its rule' }: PropertyInfo): readonly Clue[] {
   if (tier !== 'conformance') return [];
   const line = `conformance: a rule of this implementation, not a promise to users. If the change is intended, update ${ruleFile}`;
-  return [{ label: 'tier', lines: [line] }];
+  return [{ label: TIER_CLUE, lines: [line] }];
 }

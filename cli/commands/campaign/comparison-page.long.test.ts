@@ -76,6 +76,7 @@ describe('the page of a comparison in a browser', { timeout: 60_000 }, () => {
     const page = await open();
     await page.locator('table a.violated').last().click();
     expect(await page.locator('.difference').textContent()).toMatch(/at most 2\.5 s.*4(\.\d+)? s/);
+    expect(await page.locator('.headline').innerText()).toContain('--set delay=4s');
   });
 
   it('leads by keyboard from a point to the run that has its value', async () => {

@@ -231,6 +231,22 @@ describe('the HTML report of a run in a browser', () => {
     expect(errors).toEqual([]);
   });
 
+  it('lets the reader of a failure filter its events and follow a source line, by keyboard at 400 px', async () => {
+    writeFileSync(join(directory, 'markup.ts'), MODULE);
+    const { page, errors } = await opened(['--system', './markup.ts', '--seed', '1', '--no-shrink']);
+    await page.setViewportSize({ width: 400, height: 800 });
+    await page.keyboard.press('/');
+    await page.keyboard.type('starts');
+    await page.keyboard.press('Enter');
+    expect(await page.locator('.events output').innerText()).toBe('1 of 2 events');
+    expect(await page.locator('.diagram time').first().isVisible()).toBe(true);
+    const line = page.locator('.evidence li', { hasText: 'markup.ts:' }).first().locator('button');
+    await line.press('Enter');
+    expect(await page.locator('.details header time').innerText()).toBe(await line.innerText());
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(400);
+    expect(errors).toEqual([]);
+  });
+
   it('shows names and values of a user’s system as text, whatever they are', async () => {
     writeFileSync(join(directory, 'markup.ts'), MODULE);
     const { page, errors } = await opened(['--system', './markup.ts', '--seed', '1', '--no-shrink']);
@@ -243,13 +259,15 @@ describe('the HTML report of a run in a browser', () => {
     expect(errors).toEqual([]);
   });
 
-  it('shows a campaign, and leads from there to the runs that failed', async () => {
+  it('shows a campaign, and leads from there to the runs that failed, by keyboard at 400 px', async () => {
     writeFileSync(join(directory, 'markup.ts'), MODULE);
     const output = await printed(['--system', './markup.ts', '--seeds', '1..3', '--report', '--no-shrink']);
     const [, path = 'missing'] = /^ {2}html {7}(.*1\.\.3\.html)$/m.exec(output) ?? [];
     const { page, errors } = await openedFile(path);
     expect(await page.locator('h1').innerText()).toContain('3 runs (seeds 1..3), 3 failures');
-    await page.getByRole('link', { name: 'seed 2' }).click();
+    await page.setViewportSize({ width: 400, height: 800 });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(400);
+    await page.getByRole('link', { name: 'seed 2' }).press('Enter');
     await page.locator('.details').waitFor();
     expect(await page.locator('.about').innerText()).toContain('seed 2');
     const last = await event(page);

@@ -2,11 +2,15 @@ import type { PropertyInfo } from '../../../sim/index.ts';
 import { capitalize, count, formatCount, duration } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS, checklistEntries } from '../../checklist/checklist-entries.ts';
-import { formatInjected } from '../../checklist/injected.ts';
+import { formatInjected, formatPhases } from '../../checklist/injected.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import type { Seed } from '../../seed.ts';
 import { campaignVerdictLine } from '../../terminal/campaign-report.ts';
+import { campaignWarnings } from '../../terminal/attention-summary.ts';
+import { campaignClientLines } from '../../terminal/campaign-summary.ts';
+import { unwrapped } from '../../terminal/columns.ts';
+import { exemptionLines } from '../../terminal/exemption-lines.ts';
 import { plainPaint } from '../../terminal/paint.ts';
 import { escapeHtml, pageOpening } from '../html.ts';
 import { CAMPAIGN_STYLE } from './campaign-style.ts';
@@ -51,6 +55,7 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
     ...section('Accepted failures', accepted(summary)),
     ...limitCharts(summary, parts.properties),
     ...section('What the runs did', counts(summary)),
+    ...section('Warnings', warnings(summary)),
     ...section('Seeds', seedGrid(summary, parts.linkTo)),
     ...section('Measures', measureTables(summary, parts.properties)),
     ...section('Coverage', coverageTable(summary)),
@@ -71,16 +76,24 @@ function accepted(summary: CampaignSummary): string[] {
   );
 }
 
+function warnings({ attention }: CampaignSummary): string[] {
+  return campaignWarnings(attention).map(
+    ({ what, details = [] }) =>
+      `<p>${escapeHtml(what)} <span class="soft">${escapeHtml(details.join(' '))}</span></p>`,
+  );
+}
+
 function counts(summary: CampaignSummary): string[] {
   const { injected, seeds, totals } = summary;
   const durations = formatDurations(totals.activity, summary.measures, summary.seedsOfMax);
   const facts = {
     Features: formatMissedFeatures(totals.features),
+    Time: injected && formatPhases(injected),
     Injected: injected === null || seeds.done === 0 ? null : formatInjected(injected, Infinity),
     Happened: formatActivity(totals.activity),
     Durations: durations.length === 0 ? null : durations.join('; '),
-    Clients:
-      totals.expectedService === undefined ? null : formatExpectedService(totals.expectedService).join('; '),
+    Clients: unwrapped(campaignClientLines(summary, formatExpectedService)).join('; ') || null,
+    Exempt: unwrapped(exemptionLines(summary.properties)).join('; ') || null,
   };
   return Object.entries(facts).flatMap(([name, text]) =>
     text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],

@@ -34,6 +34,7 @@ export function failureCards(
     const first = alike.find((failure) => failure.shrunk !== undefined) ?? alike[0];
     if (first === undefined) return [];
     const { seed, shrunk } = first;
+    const { message, expected, seen } = violationTexts(first.violation);
     const links = alike.slice(0, MAX_SEED_LINKS).map((failure) => seedLink(failure, rerun, linkTo));
     const more = times > links.length ? [`and ${count(times - links.length)} more`] : [];
     const { title: crossed } = crossOf(first.violation, properties);
@@ -41,7 +42,8 @@ export function failureCards(
     return [
       '<article>',
       `<h3>${escapeHtml(title)} <small>${formatCount(times, 'failure')}</small></h3>`,
-      `<p>${escapeHtml(`Seed ${seed}: ${violationTexts(first.violation).message}`)}</p>`,
+      `<p>${escapeHtml(`Seed ${seed}: ${message}`)}</p>`,
+      `<p>${escapeHtml(`Expected: ${expected}${seen === message ? '' : `. Actual: ${seen}`}`)}</p>`,
       `<p class="soft">${escapeHtml(summary.sentences.get(property) ?? '')}</p>`,
       ...(shrunk === undefined
         ? []

@@ -12,6 +12,7 @@ import {
   formatKeysWithoutEffect,
   formatObjective,
   formatRowVerdict,
+  formatRuns,
   formatSubject,
   formatValues,
   statusOfRow,
@@ -27,6 +28,7 @@ import { measureChart } from './measure-chart.ts';
 
 const STYLE = `
 .answer { font-size: 16px; }
+td a[class=''] { color: inherit; }
 :target { background: var(--violation-area); }
 .s0 { --series: var(--accent); }
 .s1 { --series: light-dark(#00795c, #1fb98f); }
@@ -60,7 +62,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     ...pageOpening(`${verdict} · ${scenario}, ${keys.join(', ')}`),
     `<style>${CAMPAIGN_STYLE}${STYLE}</style>`,
     '<main>',
-    `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong></p>`,
+    `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong> ${formatRuns(comparison)}; each figure is that of the worst run</p>`,
     `<h1>${escapeHtml(formatSubject(comparison))}</h1>`,
     ...(answer === '' ? [] : [`<p class="answer">${escapeHtml(answer)}</p>`]),
     ...formatInvalidRows(comparison).map((text) => `<p>Invalid: ${escapeHtml(text)}.</p>`),
@@ -73,7 +75,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     ),
     '</section>',
     '<h2>Values</h2>',
-    ...valueTable(comparison, linkOf),
+    ...valueTable(comparison, linkOf, linkOfPoint),
     ...(warnings.length === 0 ? [] : ['<h2>Warnings</h2>', ...warnings]),
     ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', ...failures]),
     '<details><summary>The worst run of each value</summary>',
@@ -90,7 +92,11 @@ function isWorthCharting({ rows }: Comparison, column: number): boolean {
   return cells.some((cell) => cell?.limit !== undefined || cell?.value !== cells[0]?.value);
 }
 
-function valueTable(comparison: Comparison, linkOf: (row: ComparisonRow) => string | undefined): string[] {
+function valueTable(
+  comparison: Comparison,
+  linkOf: (row: ComparisonRow) => string | undefined,
+  linkOfPoint: (row: ComparisonRow, cell: ComparisonCell) => string,
+): string[] {
   const { keys, columns, rows } = comparison;
   const titles = columns.map(
     (column, at) =>
@@ -106,8 +112,11 @@ function valueTable(comparison: Comparison, linkOf: (row: ComparisonRow) => stri
         status,
       );
       const cells = columns.map((column, at) => {
-        const cell = row.cells[at] ?? { value: null, isMissed: false };
-        const text = escapeHtml(formatCell(column, cell));
+        const cell: ComparisonCell = row.cells[at] ?? { value: null, isMissed: false };
+        const text = linked(
+          formatCell(column, cell),
+          cell.seed === undefined ? undefined : linkOfPoint(row, cell),
+        );
         return cell.isMissed ? `<b class="violated">${text}</b>` : text;
       });
       return [...row.values.map(escapeHtml), verdict, ...cells];

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { moment } from '../../../sim/format/text/number-format.ts';
 import type { PageRun } from '../page-data.ts';
-import { pageFile, withRun, withWaits } from '../page-file.ts';
+import { decodeRecorded, pageFile, withRun, withWaits } from '../page-file.ts';
 import {
   ELECTION,
   FORMATTERS,
@@ -23,6 +24,9 @@ const FAILED = failedAt([
   stepAt(12, 'bob', 'starts, disk empty'),
   stepAt(15, 'cem', 'receives yes from bob'),
 ]);
+
+/** The time of event 6. */
+const ELECTION_AT_6 = decodeRecorded(PASSED, ELECTION).event(6).at;
 
 const SHRUNK_STEPS = [
   { ...stepAt(3, 'cem', 'wins'), changes: [{ name: 'role', before: 'follower', after: 'leader' }] },
@@ -94,6 +98,34 @@ describe('the viewer', () => {
     expect(page.all('.sequence, .violation, .overview .end')).toEqual([]);
     expect(await page.press('ArrowUp')).toBe(false);
     expect(await page.press('ArrowDown')).toBe(false);
+  });
+
+  it.each([
+    ['a remark', { ...PASSED, findings: [{ text: 'ann is slow', atMicros: ELECTION_AT_6 }] }],
+    [
+      'an outage',
+      { ...PASSED, clients: [`1 outage, from ${moment(ELECTION_AT_6)}, at host:80, app.js:10:12`] },
+    ],
+    [
+      'a clue',
+      failedAt([stepAt(15, 'cem')], {
+        evidence: [{ label: 'history', lines: [`${moment(ELECTION_AT_6)} bob votes`] }],
+      }),
+    ],
+  ])('leads from the time of %s to its event', async (_, run) => {
+    const page = await openRun(run, ELECTION);
+    expect(page.texts('.peak')).toEqual([moment(ELECTION_AT_6)]);
+    await page.click('.peak');
+    expect(page.selected).toBe(6);
+  });
+
+  it('shows the details of a long story on request', async () => {
+    const line = (event: number, text: string) => ({ event, at: event, isFault: true, nodes: [], text });
+    const story = { lines: [line(2, 'cut'), line(9, 'crash')], omitted: [line(5, 'end of: cut')] };
+    const page = await openRun(PASSED, { ...ELECTION, head: { ...ELECTION.head, story } });
+    expect(page.texts('.run-story li span')).toEqual(['cut', 'crash']);
+    await page.fire('.run-story input', 'change');
+    expect(page.texts('.run-story li span')).toEqual(['cut', 'end of: cut', 'crash']);
   });
 
   it.each([

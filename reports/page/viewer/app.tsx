@@ -6,6 +6,7 @@ import type { PageWait } from '../page-data.ts';
 import { storyOf } from '../story.ts';
 import { EventDetails } from './event-details.tsx';
 import { EventList } from './event-list.tsx';
+import { Evidence } from './evidence.tsx';
 import { Headline } from './headline.tsx';
 import { KeyHelp } from './key-help.tsx';
 import { listenToKeys } from './keys.ts';
@@ -15,6 +16,7 @@ import { Sequence } from './sequence.tsx';
 import { StateTree } from './state-tree.tsx';
 import { StoryList } from './story-list.tsx';
 import { Timeline } from './timeline.tsx';
+import { Unchanged } from './unchanged.tsx';
 import { useView } from './use-view.ts';
 import { inspectedIn, startOf } from './view.ts';
 
@@ -70,47 +72,60 @@ export function App({
   );
   // The tables of a failure already show the formatted fields, so they get the width and the raw state is folded.
   const isFocused = run.run.violation !== null && run.states.some(hasFormattedFields);
+  // A change of the filter renders nothing but the list.
+  const shown = [run, event, inspected, field];
   return (
     <>
-      <Headline runs={runs} shown={run} show={(other) => change(startOf(runs, other))} select={visit} />
+      <Unchanged unless={[run]}>
+        <Headline runs={runs} shown={run} show={(other) => change(startOf(runs, other))} select={visit} />
+      </Unchanged>
       {view.problem !== undefined && (
         <p class="problem" role="alert">
           {view.problem}
         </p>
       )}
       <div class="workbench">
-        <EventDetails run={run} event={event} select={select} />
+        <Unchanged unless={shown}>
+          <EventDetails run={run} event={event} select={select} />
+        </Unchanged>
         <div key={role} class="panes">
-          {story !== null && <Sequence run={run} story={story} selected={event} select={select} />}
+          <Unchanged unless={shown}>
+            {story !== null && <Sequence run={run} story={story} selected={event} select={select} />}
+            <Evidence run={run} select={visit} />
+          </Unchanged>
           <section class="run" aria-label="Timeline">
-            <Timeline
-              run={run}
-              waits={role === 'found' ? waits : []}
-              selected={event}
-              select={select}
-              zoom={view.zoom}
-              setZoom={(zoom) => change({ zoom }, 'step')}
-            />
+            <Unchanged unless={[...shown, view.zoom]}>
+              <Timeline
+                run={run}
+                waits={role === 'found' ? waits : []}
+                selected={event}
+                select={select}
+                zoom={view.zoom}
+                setZoom={(zoom) => change({ zoom }, 'step')}
+              />
+            </Unchanged>
             <EventList run={run} filter={view.filter} selected={event} change={change} />
           </section>
-          <LogPane run={run} event={event} select={select} />
-          <StoryList run={run} selected={event} select={select} />
-          <div class={isFocused ? 'states focused' : 'states'}>
-            <NodeTable
-              run={run}
-              event={event}
-              inspected={inspected}
-              inspect={(node) => change({ inspected: run.nodes[node]?.name ?? null })}
-            />
-            {isFocused ? (
-              <details>
-                <summary>Raw state of {run.nodes[inspected]?.name}</summary>
-                {tree}
-              </details>
-            ) : (
-              tree
-            )}
-          </div>
+          <Unchanged unless={shown}>
+            <LogPane run={run} event={event} select={select} />
+            <StoryList run={run} selected={event} select={select} />
+            <div class={isFocused ? 'states focused' : 'states'}>
+              <NodeTable
+                run={run}
+                event={event}
+                inspected={inspected}
+                inspect={(node) => change({ inspected: run.nodes[node]?.name ?? null })}
+              />
+              {isFocused ? (
+                <details>
+                  <summary>Raw state of {run.nodes[inspected]?.name}</summary>
+                  {tree}
+                </details>
+              ) : (
+                tree
+              )}
+            </div>
+          </Unchanged>
         </div>
       </div>
       <KeyHelp />

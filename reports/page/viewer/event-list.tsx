@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count, formatCount, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
-import { filteredEvents } from '../event-filter.ts';
+import { filteredEvents, searchIndexOf } from '../event-filter.ts';
 import type { EventFilter } from '../event-filter.ts';
 import { EventFilters } from './event-filters.tsx';
 import type { ChangeView } from './use-view.ts';
@@ -30,9 +30,15 @@ export function EventList({ run, filter, selected, change }: List): JSX.Element 
   const box = useRef<HTMLDivElement>(null);
   const [top, setTop] = useState(0);
   // The position of the selected event, or of the first listed one after it.
-  const later = found.findIndex((n) => n >= selected);
+  const later = useMemo(() => found.findIndex((n) => n >= selected), [found, selected]);
   const position = later < 0 ? found.length : later;
   const isListed = found[position] === selected;
+
+  // The first key press should not have to wait for this.
+  useLayoutEffect(() => {
+    const timer = setTimeout(() => searchIndexOf(run));
+    return () => clearTimeout(timer);
+  }, [run]);
 
   useLayoutEffect(() => {
     const element = box.current;

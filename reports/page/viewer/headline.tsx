@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
-import { formatCount, duration, moment } from '../../../sim/format/text/number-format.ts';
+import { capitalize, formatCount, duration, moment } from '../../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 import { Command } from './command.tsx';
+import { LinkedText, TimeLink } from './linked-text.tsx';
+import type { Linking } from './linked-text.tsx';
 import { PeakLink, Peaks } from './peaks.tsx';
 import { WithCode } from './with-code.tsx';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
@@ -39,20 +41,33 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
           <Badge run={run} />
           <h1>{name}</h1>
           <span>
-            {formatCount(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
+            {formatCount(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time, hash{' '}
+            {run.hash}
           </span>
         </div>
         <Checklist run={shown} select={select} />
         <div class="context">
-          <Facts run={run} />
-          <Findings run={run} />
+          <Facts run={shown} select={select} />
+          <Findings run={shown} select={select} />
           <Peaks run={shown} select={select} />
           <Commands run={run} />
         </div>
       </header>
     );
   }
-  const { headline, property, sentence, message, expected, seen, waitingFor, versions } = violation;
+  const {
+    headline,
+    property,
+    sentence,
+    message,
+    expected,
+    seen,
+    waitingFor,
+    versions,
+    remedy: hint,
+    brokenRule,
+  } = violation;
+  const linked = (text: string): JSX.Element => <LinkedText text={text} run={shown} select={select} />;
   return (
     <header class="headline">
       <p class="about">
@@ -71,19 +86,16 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
           <WithCode text={sentence} />
         </p>
       )}
+      {brokenRule !== undefined && <p>{linked(brokenRule)}</p>}
       <dl class="difference">
         <div>
           <dt>Expected</dt>
-          <dd>
-            <WithCode text={expected} />
-          </dd>
+          <dd>{linked(expected)}</dd>
         </div>
         {seen !== message && (
           <div class="actual">
             <dt>Actual</dt>
-            <dd>
-              <WithCode text={seen} />
-            </dd>
+            <dd>{linked(seen)}</dd>
           </div>
         )}
         {versions !== undefined && (
@@ -99,9 +111,10 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
           </div>
         )}
       </dl>
+      {hint !== undefined && <p class="sentence">Hint: {linked(hint)}</p>}
       <div class="context">
-        <Facts run={run} />
-        <Findings run={run} />
+        <Facts run={shown} select={select} />
+        <Findings run={shown} select={select} />
         <Peaks run={shown} select={select} />
         <Commands run={run} />
       </div>
@@ -135,31 +148,50 @@ function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.
 }
 
 /** Lists the injected faults and the clients' results. */
-function Facts({ run: { features, injected, happened, clients } }: { readonly run: PageRun }): JSX.Element {
+function Facts({ run, select }: Linking): JSX.Element {
+  const { features, injected, happened, clients } = run.run;
   const facts = Object.entries({
     Features: features,
     Injected: injected,
     Happened: happened,
     Clients: clients?.join('; '),
+    ...run.run.facts,
   });
   return (
     <dl class="facts">
       {facts.flatMap(([name, text]) =>
-        text === undefined ? [] : [<dt key={name}>{name}</dt>, <dd key={`${name} text`}>{text}</dd>],
+        text === undefined
+          ? []
+          : [
+              <dt key={name}>{capitalize(name)}</dt>,
+              <dd key={`${name} text`}>
+                <LinkedText text={text} run={run} select={select} />
+              </dd>,
+            ],
       )}
     </dl>
   );
 }
 
 /** A collapsed list of the run's warnings, each with its hint. */
-function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.Element | null {
+function Findings({ run, select }: Linking): JSX.Element | null {
+  const { findings = [] } = run.run;
   return findings.length === 0 ? null : (
     <details>
       <summary>{formatCount(findings.length, 'remark')}</summary>
       <ul>
-        {findings.map(({ text, remedy: hint }) => (
+        {findings.map(({ text, reason, remedy: hint, atMicros }) => (
           <li key={text}>
-            <WithCode text={text} />
+            {atMicros !== undefined && (
+              <>
+                <TimeLink at={atMicros} run={run} select={select} />{' '}
+              </>
+            )}
+            <LinkedText
+              text={reason === undefined ? text : `${text} (${reason})`}
+              run={run}
+              select={select}
+            />
             {hint !== undefined && (
               <em>
                 <WithCode text={` → ${hint}`} />
@@ -190,8 +222,7 @@ function whenFound(run: DecodedRun): string {
   return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${formatCount(simulatedEvents(run), 'event')}`;
 }
 
-/** Shows the command that repeats a run. */
-function Commands({ run }: { readonly run: PageRun }): JSX.Element | null {
-  const command = run.replay ?? run.rerun;
-  return command === null ? null : <Command text={command} />;
+/** Shows the command that replays a run's trace, and the one that repeats it from its seed, which has its settings. */
+function Commands({ run: { replay, rerun } }: { readonly run: PageRun }): JSX.Element {
+  return <>{[...new Set([replay, rerun])].map((text) => text && <Command key={text} text={text} />)}</>;
 }

@@ -35,7 +35,8 @@ export function Peaks({ run, select }: Peaks): JSX.Element | null {
       <ul>
         {times.map(({ measure }) => (
           <li key={measure}>
-            <PeakLink run={run} measure={measure} select={select} />
+            <PeakLink run={run} measure={measure} select={select} />{' '}
+            <small>{run.run.measureDescriptions?.[measure]}</small>
           </li>
         ))}
       </ul>

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { formatCount } from '../../../sim/format/text/number-format.ts';
 import { storyLabels } from '../../text/story-texts.ts';
 import type { DecodedRun } from '../decoded-run.ts';
@@ -13,15 +14,20 @@ export function StoryList({
   readonly selected: number;
   readonly select: (event: number) => void;
 }): JSX.Element | null {
-  const { lines, omitted } = story;
+  const [hasDetails, setHasDetails] = useState(false);
+  const { omitted } = story;
+  const lines = hasDetails ? [...story.lines, ...omitted].sort((a, b) => a.event - b.event) : story.lines;
   if (lines.length === 0) return null;
   // A failed run has its own explanation above the timeline.
   return (
     <details class="run-story" open={run.violation === null}>
-      <summary>
-        Story of the run
-        {omitted > 0 && `, without ${formatCount(omitted, 'detail')} that the list of events has`}
-      </summary>
+      <summary>Story of the run</summary>
+      {omitted.length > 0 && (
+        <label>
+          <input type="checkbox" checked={hasDetails} onChange={() => setHasDetails(!hasDetails)} /> Show{' '}
+          {formatCount(omitted.length, 'detail')}, such as the ends of faults
+        </label>
+      )}
       <ol>
         {lines.map((line) => {
           const { time, who } = storyLabels(line);

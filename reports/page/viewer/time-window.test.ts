@@ -24,7 +24,7 @@ it('starts with the part of a passing run from its first fault to the end of its
     { ...line, at: 200_000, nodes: [] },
   ];
   const faults = [{ event: 50, from: 50_000, until: null, nodes: [], formatters: '' }];
-  expect(firstWindow({ ...RUN, faults, story: { lines, omitted: 0 } })).toEqual({
+  expect(firstWindow({ ...RUN, faults, story: { lines, omitted: [] } })).toEqual({
     from: 40_000,
     to: 160_000,
   });

@@ -102,10 +102,10 @@ function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly
     ...groupBy(refused, refusalKey)
       .sort((a, b) => timesOf(b) - timesOf(a))
       .map((group) => {
-        const [{ verb, code, found, remedy: hint }] = group;
+        const [{ verb, code, found, remedy: hint, at }] = group;
         const isSame = group.every((each) => each.found === found && each.remedy === hint);
         const text = `${count(timesOf(group))} × ${verb} ${outcomeOf(code)}: ${code}`;
-        return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy: hint };
+        return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy: hint, atMicros: at };
       }),
     ...findings.filter((each) => each.remedy === undefined && !isDifference(each)),
   ];

@@ -31,7 +31,11 @@ export function differenceLines(findings: readonly Finding[]): readonly (readonl
 export function watchDifferences({ view, generated }: FindingContext): FindingWatcher {
   const { options, controller } = generated;
   if (controller === undefined) return { findings: () => [] };
-  const touched = new Set<DifferenceId>(options.voteGuard === 'known-leader' ? [] : ['vote-guard']);
+  /** When the run first touched each difference. A setting does so from the start. */
+  const touched = new Map<DifferenceId, Micros>(
+    options.voteGuard === 'known-leader' ? [] : [['vote-guard', 0]],
+  );
+  const touch = (id: DifferenceId): void => void touched.set(id, touched.get(id) ?? view.now);
   /** The local time at which each controller last learned of a leader, which may be itself. */
   const leaderKnownAt = new Map<NodeIndex, Micros>();
   const knewLeaderWithin = (node: NodeIndex, time: Micros): boolean =>
@@ -88,25 +92,30 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
 
   return {
     onFault(fault, ended) {
-      if (!ended && fault.kind === 'diskWipe' && isListed(fault.node)) touched.add('lost-disk');
+      if (!ended && fault.kind === 'diskWipe' && isListed(fault.node)) touch('lost-disk');
     },
     onNote(node, note) {
       if (note.kind === 'leader-known' && note.leader >= 0) leaderKnownAt.set(node, view.localClock(node));
       const id = differenceIn(node, note);
-      if (id !== null) touched.add(id);
+      if (id !== null) touch(id);
     },
     onRequest(node, _id, body) {
       if (body.kind !== 'join') return;
-      if (body.address !== addressIn(generated, body.node)) touched.add('join-address');
+      if (body.address !== addressIn(generated, body.node)) touch('join-address');
       const configuration = asMember(view.state(node))?.configuration;
       const member = configuration && memberWithId(configuration, body.node);
       if (member !== undefined && (member.suffrage === 'learner') !== (body.suffrage === 'learner'))
-        touched.add('join-suffrage');
+        touch('join-suffrage');
     },
     onRespond(node, _id, body) {
-      if (body.kind === 'http-response' && body.status === 429 && leads(node)) touched.add('endpoint-lease');
+      if (body.kind === 'http-response' && body.status === 429 && leads(node)) touch('endpoint-lease');
     },
     findings: () =>
-      [...touched].map((id) => ({ kind: KIND_PREFIX + id, subjects: [], text: describeDifference(id) })),
+      [...touched].map(([id, atMicros]) => ({
+        kind: KIND_PREFIX + id,
+        subjects: [],
+        text: describeDifference(id),
+        atMicros,
+      })),
   };
 }

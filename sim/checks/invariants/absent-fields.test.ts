@@ -3,7 +3,10 @@ import { expect, it } from 'vitest';
 import { AbsentFields } from './absent-fields.ts';
 
 const GET = { url: 'http://app/' };
-const HTTP = { request: GET, response: { status: 200, body: { orderId: 1 }, method: 'GET', url: GET.url } };
+const HTTP = {
+  request: GET,
+  response: { status: 200, body: { orderId: 1, state: 'paid' }, method: 'GET', url: GET.url },
+};
 const MEMBER = Object.freeze({
   term: 1,
   role: 'leader',
@@ -37,6 +40,7 @@ it.each<[Condition, string]>([
   [(world) => world.responses.map(({ response }) => response.json), 'response.body instead of response.json'],
   [(world) => world.responses.map(({ response }) => response.ok), 'response.status instead of response.ok'],
   [(world) => world.responses.map((entry) => entry.status), 'responses[].response.status instead of'],
+  [(world) => world.responses.map(({ response }) => response.state), 'response.body.state instead of'],
   [(world) => world.states, 'world.state instead of world.states'],
 ])('leaves a property undecided that reads a field which cannot exist (%#)', (condition, hint) => {
   expect(unmetBy(condition)).toMatchObject([

@@ -162,6 +162,9 @@ export class FieldReads {
     const read = this.fields.get(id) ?? { origin, field, path, isPresent, similar: null };
     this.fields.set(id, read);
     read.isPresent ||= isPresent;
+    const { body } = object as { readonly body?: unknown };
+    if (origin === 'outcome' && !isPresent && isPlain(body) && Object.hasOwn(body, field))
+      read.similar = `body.${field}`;
     if (!read.isPresent)
       read.similar ??= similarField(
         field,

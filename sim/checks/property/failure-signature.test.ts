@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { validateAccept } from './accepted-failure.ts';
-import { failureSignature } from './failure-signature.ts';
+import { UNHANDLED_EVENT, failureSignature } from './failure-signature.ts';
 
 const SERVERS = ['alice', 'bob', 'eu.west-1', 'c', 'bobby'];
 const instances = [SERVERS, ['web', 'api']];
@@ -70,5 +70,12 @@ it('the option accept takes the signature of any message', () => {
       expect(validateAccept([{ failure: signature(message), reason: 'known' }])).toBeNull();
     }),
     { seed: 2, numRuns: 200 },
+  );
+});
+
+it("does not take the article in the text of an unhandled event for the node 'a'", () => {
+  const violation = { property: 'no-crash', node: 'a', message: `${UNHANDLED_EVENT}, of the socket to b` };
+  expect(failureSignature(violation, { instances: [['a', 'b']] })).toBe(
+    "no-crash | a | an 'error' event without a listener, of the socket to a#",
   );
 });

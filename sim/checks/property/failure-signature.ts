@@ -2,6 +2,9 @@ import type { Violation } from './violation.ts';
 import { asText, signatureOf, withCause } from './signature.ts';
 import escapeRegExp from 'escape-string-regexp';
 
+/** The start of the description of an unhandled `error` event. Its articles are no names of nodes. */
+export const UNHANDLED_EVENT = "an 'error' event without a listener";
+
 /** What a run knows about a violation, beside its fields. */
 export interface SignatureContext {
   /** See `System.instances`. */
@@ -49,7 +52,10 @@ function replaceNames(text: string, replacements: ReadonlyMap<string, string>): 
     .map((name) => escapeRegExp(name));
   if (names.length === 0) return text;
   const wholeName = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${names.join('|')})(?![\\p{L}\\p{N}_])`, 'gu');
-  return text.replace(wholeName, (name) => replacements.get(name) ?? name);
+  return text
+    .split(UNHANDLED_EVENT)
+    .map((part) => part.replace(wholeName, (name) => replacements.get(name) ?? name))
+    .join(UNHANDLED_EVENT);
 }
 
 /** A clause about one node, in a signature: its masked name, and the words up to the next clause or punctuation. */
