@@ -1,3 +1,4 @@
+import { DataChanges } from './data-changes.ts';
 import type { Server } from './server.ts';
 
 /** Starts a node's server for the user and database names of its first client. */
@@ -12,6 +13,7 @@ export class DatabaseData {
   mayStoreKeepAlive = false;
   /** The number of the last transaction in the trace. It continues after a restart. */
   transactions = 0;
+  readonly changes = new DataChanges();
   private readonly template: ServerSource;
 
   constructor(template: ServerSource) {

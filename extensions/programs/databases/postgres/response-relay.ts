@@ -9,7 +9,7 @@ import { serverTime } from './server-environment.ts';
 import { waitUntilIdle } from './session-processes.ts';
 import type { Session } from './session.ts';
 import { StatementTrace } from './statement-trace.ts';
-import { errorField } from './statements.ts';
+import { errorField, statementsIn } from './statements.ts';
 
 /**
  * The initial and maximum real time to wait for a response before checking whether the session is blocked, in
@@ -75,6 +75,8 @@ export class ResponseRelay {
       if (session.waitsSince === null && waitsFor === 'others') this.trace.recordWait(session);
       if (waitsFor === 'others') session.client.activity = 'waits for a lock';
       session.waitsSince ??= serverTime(this.program);
+      // A procedure can commit before it blocks.
+      this.data.changes.add();
       return false;
     }
     session.waitsSince = null;
@@ -83,10 +85,12 @@ export class ResponseRelay {
 
   /** Traces the backend's response and forwards it to the client. */
   forwardResponse(session: Session): void {
-    this.trace.record(session);
+    const statements = statementsIn(session.lastSent, session.prepared);
+    this.trace.record(session, statements);
     if (session.backend?.isReady === true && String(session.backend.messages.at(-1)?.body) === 'I')
       this.onCommit();
     const messages = session.backend?.take() ?? [];
+    this.data.changes.onResponse(session, statements, messages);
     this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
     const { client } = session;

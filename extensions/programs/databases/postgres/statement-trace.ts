@@ -24,11 +24,11 @@ export class StatementTrace {
   }
 
   /** Records the statements that the server has just responded to. */
-  record(session: Session): void {
+  record(session: Session, statements = statementsIn(session.lastSent, session.prepared)): void {
     const responses = session.backend?.messages ?? [];
     // The data of a COPY is still to come.
     if (responses.at(-1)?.kind === 'G') return;
-    for (const [at, statement] of statementsIn(session.lastSent, session.prepared).entries()) {
+    for (const [at, statement] of statements.entries()) {
       if (beginsTransaction(statement)) session.transaction ??= this.data.transactions += 1;
       const { transaction, hasWaited } = session;
       this.program.files.disk.trace(() =>
