@@ -1,4 +1,4 @@
-import { MINUTE } from '../../primitives/clock/micros.ts';
+import { MINUTE, SECOND } from '../../primitives/clock/micros.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { TimedRequest } from '../../primitives/plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../../primitives/process/process.ts';
@@ -14,6 +14,9 @@ const MAX_OPEN_CALLS = 2;
 
 /** The share of seeds with fast clients. Some bugs need them, but they make a run slower, and can repair its damage. */
 const INTENSE_SHARE = 1 / 8;
+
+/** The share of seeds whose recovery has its full length, because a deadline can hide in data. */
+const FULL_RECOVERY_SHARE = 1 / 4;
 
 /** The information about a run that a workload can use to generate its requests. */
 export interface WorkloadRun {
@@ -63,6 +66,11 @@ export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
    * that phase, only the workloads of properties send requests.
    */
   readonly recovery?: Micros;
+  /**
+   * The duration that is enough for a system which works again. The monitor must then ask for the rest of `recovery` through
+   * `overtime`, if it needs it. Default: `recovery`.
+   */
+  readonly shortRecovery?: Micros;
   /** Creates the monitor for one run. If the property has a workload, `profile` is the programs' behaviour without faults. */
   monitor(
     view: WorldView<ProcessTypes>,
@@ -87,6 +95,29 @@ export function withProfile(
 /** Returns the longest recovery that any of the properties needs, or 0 if none needs one. */
 export function recoveryNeededBy(properties: readonly PropertyWithWorkload[]): Micros {
   return Math.max(0, ...properties.map(({ recovery = 0 }) => recovery));
+}
+
+/**
+ * Returns the input with the recovery that a working system needs. It stays as it is for a liveness property without a
+ * `shortRecovery`, which may count on the time after the last requests.
+ */
+export function withShortRecovery(
+  input: SystemInput,
+  properties: readonly PropertyWithWorkload[],
+): SystemInput {
+  const { seed, plan, span } = input;
+  const needed = properties.map(
+    ({ shortRecovery, recovery, properties: own }) =>
+      shortRecovery ?? recovery ?? (own.some(({ kind }) => kind === 'eventually') ? Infinity : 0),
+  );
+  if (
+    recoveryNeededBy(properties) === 0 ||
+    streams(seed).stream('generate/recovery').chance(FULL_RECOVERY_SHARE)
+  )
+    return input;
+  const lastRequest = Math.ceil(((plan.requests.at(-1)?.at ?? 0) - span.chaos) / SECOND) * SECOND;
+  const recovery = Math.min(span.recovery, Math.max(...needed, lastRequest + SECOND));
+  return { ...input, span: { ...span, recovery } };
 }
 
 /** Returns some requests of the properties' workloads, which show what kinds they send. */

@@ -72,6 +72,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
     ],
     workload,
     recovery: quiet.recovery + REQUEST_WINDOW,
+    shortRecovery: quiet.shortRecovery,
     monitor: (view, report, _selected, profile) =>
       new AnswersMonitor(view, report, { quiet, at, mayWait, promptKinds: profile?.promptKinds ?? [] }),
   };

@@ -131,6 +131,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private sending: object | null = null;
   private readonly exited = new Set<NodeIndex>();
   private hasFault = false;
+  /** The time of the first check, once it is known. */
+  private checkAt = -Infinity;
   /** Whether a request was throttled before any fault, so that the workload alone exceeds a limit. */
   private exceedsLimit = false;
   /** The operations that had hung by the first fault, and have had no response since. */
@@ -200,6 +202,13 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   }
 
   overtime(end: Micros): Micros {
+    // A short recovery ends before the first check, which need not wait if all requests have been served.
+    if (end < this.checkAt && this.view.latestEnd !== undefined && !this.wait.isWaiting) {
+      if (this.open.size + this.declared.size + this.timedOut.size + this.unserved().length > 0)
+        return Math.min(this.checkAt, end + SECOND);
+      this.checkAt = -Infinity;
+      this.wait.begin();
+    }
     return this.wait.overtime(end);
   }
 
@@ -306,7 +315,9 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
             ({ keepAliveIdle }) => keepAliveIdle <= MAX_KEEP_ALIVE_IDLE,
           ),
       );
-    this.wait.beginAt(view.now + DEFAULT_TIMEOUT);
+    if (this.wait.isWaiting) return;
+    this.checkAt = view.now + DEFAULT_TIMEOUT;
+    this.wait.beginAt(this.checkAt);
   }
 
   /** Nothing is sent while a request hangs, because a later request could wake it, and hide the bug. */

@@ -56,6 +56,7 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
       },
     ],
     recovery: quiet.recovery,
+    shortRecovery: quiet.shortRecovery,
     monitor(view, report, selected) {
       const time = new QuietTimer(view, report, quiet);
       const waits: RecoveryWait[] = [];
@@ -76,6 +77,23 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
         if (selected.has(id)) wait.begin();
       };
 
+      const checkAll = (): void => {
+        const programs = runningPrograms(view);
+        const pools = programs.flatMap(poolsOf);
+        const idle = idleSessions(view, quiet.length);
+        const hasTransactions = programs.some((each) => sessionsOf(each)?.phases.has('transaction') === true);
+        check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
+        // Connections that grow in number earn no tick.
+        const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
+        const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
+        check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
+      };
+      /** Whether the check can still find a leak: by then, a session must have been idle for the whole quiet period. */
+      const hasSuspects = (): boolean => {
+        const idle = idleSessions(view, quiet.length - (checkAt - view.now));
+        return leakedTransactions(view, idle).length + leakedConnections(view, idle, closedBefore).length > 0;
+      };
+
       return {
         onRequest(_node, _id, _body, origin) {
           if (origin < 0 && !time.isOver) time.restart();
@@ -83,26 +101,24 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
         onWake() {
           for (const wait of waits) wait.onWake();
           if (waits.length > 0 || !time.isOver) return;
-          const programs = runningPrograms(view);
-          const pools = programs.flatMap(poolsOf);
           if (checkAt === Infinity) {
-            const connections = pools.flatMap(({ checkedOut }) => checkedOut);
+            const connections = runningPrograms(view)
+              .flatMap(poolsOf)
+              .flatMap(({ checkedOut }) => checkedOut);
             closedBefore = new Set(connections.filter((each) => socketOf(each)?.destroyed === true));
             checkAt = view.now + DEFAULT_TIMEOUT;
             report.wakeAt(checkAt);
           }
-          if (view.now < checkAt) return;
-          const idle = idleSessions(view, quiet.length);
-          const hasTransactions = programs.some(
-            (each) => sessionsOf(each)?.phases.has('transaction') === true,
-          );
-          check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
-          // Connections that grow in number earn no tick.
-          const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
-          const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
-          check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
+          if (view.now >= checkAt) checkAll();
         },
-        overtime: (end) => Math.max(end, ...waits.map((wait) => wait.overtime(end))),
+        overtime(end) {
+          // A short recovery ends before the check.
+          if (waits.length === 0 && checkAt < Infinity && view.latestEnd !== undefined) {
+            if (hasSuspects()) return checkAt;
+            checkAll();
+          }
+          return Math.max(end, ...waits.map((wait) => wait.overtime(end)));
+        },
       };
     },
   };

@@ -63,6 +63,11 @@ export class QuietPeriod {
     return this.length + REQUEST_WINDOW + DEFAULT_TIMEOUT + SECOND;
   }
 
+  /** The time that a run needs if the final requests succeed at once. */
+  get shortRecovery(): Micros {
+    return this.length + REQUEST_WINDOW;
+  }
+
   /** Schedules the final requests at equal intervals after the quiet period. */
   scheduleAfter<A extends object>(
     { chaos }: WorkloadRun,
