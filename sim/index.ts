@@ -53,7 +53,7 @@ export type { Participants, StateDefinition } from './world/spec/state-definitio
 export { SESSION_PHASES } from './primitives/plan/fault-plan.ts';
 export type { SessionPhase } from './primitives/plan/fault-plan.ts';
 export type { FaultKey } from './faults/descriptor/fault-key.ts';
-export type { Calibration, WriteGap } from './runs/input/calibration.ts';
+export type { Calibration, CallGap, WriteGap } from './runs/input/calibration.ts';
 export type { Clue } from './primitives/process/clue.ts';
 export { faultKey, phaseOf } from './faults/descriptor/fault-key.ts';
 export type { FaultName } from './faults/fault-name.ts';

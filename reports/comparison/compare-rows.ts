@@ -1,4 +1,4 @@
-import { RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
+import { RESPONSE_MEASURE_PREFIX, isWorkMeasure } from '../../sim/format/text/measure-name.ts';
 import { objectiveId } from '../../sim/index.ts';
 import type { ComparedMeasure, Comparison, ComparisonRow } from './comparison.ts';
 import { isInvalid } from './recommended-rows.ts';
@@ -77,7 +77,9 @@ function columnsOf(tallies: readonly RowTally[], objectives: readonly string[]):
   const others =
     named.length > 0
       ? [...(objectives.includes(objectiveId('outage')) ? [OUTAGE] : []), ...effects, ...named]
-      : measured.filter((name) => !name.startsWith(RESPONSE_MEASURE_PREFIX)).slice(0, MAX_UNNAMED);
+      : measured
+          .filter((name) => !name.startsWith(RESPONSE_MEASURE_PREFIX) && !isWorkMeasure(name))
+          .slice(0, MAX_UNNAMED);
   const unlimited = others
     .filter((name) => measured.includes(name) && !limited.some(({ measure }) => measure === name))
     .map((measure): ComparedMeasure => {

@@ -1,3 +1,4 @@
+import { GAP_CLUE } from '../../sim/primitives/process/clue.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Clue, TraceEvent, Violation } from '../../sim/index.ts';
@@ -67,7 +68,7 @@ export function causalChain(
 ): readonly ChainStep[] {
   const { isShrunk = false, witnesses = [], needed = null, states = null, changeOf = () => null } = known;
   const { facts = [] } = known;
-  const events = facts.length === 0 ? all : withoutActions(all, vocabulary);
+  const events = facts.every(({ label }) => label === GAP_CLUE) ? all : withoutActions(all, vocabulary);
   const deadline = events.findLast(({ e }) => e === 'deadline');
   const isOverdue = deadline !== undefined || violation.atMicros > (events.at(-1)?.t ?? 0);
   const run = new RunSteps(events);

@@ -15,6 +15,7 @@ import {
 } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import { responseLines } from './response-lines.ts';
+import { workLines } from './work-lines.ts';
 import { campaignAttentionLines, campaignOutageLines, unservedLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
@@ -191,6 +192,7 @@ function summaryWith(
           ),
         ],
         ['responses', responseLines(summary.measures, summary.evidence)],
+        ['work', workLines(summary.measures)],
         ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],

@@ -2,6 +2,7 @@ import type { Clue, Violation } from '../../sim/index.ts';
 import {
   BLOCKED_CLUE,
   CONFLICT_CLUE,
+  GAP_CLUE,
   HISTORY_CLUE,
   REPEATS_CLUE,
   STATES_CLUE,
@@ -41,7 +42,7 @@ const MIN_HISTORY_ENTRIES = 5;
 const MIN_MEMBERS = 2;
 
 /** The clues whose entries are all shown, in full. */
-const WHOLE_CLUES = [CONFLICT_CLUE, VOTES_CLUE, HISTORY_CLUE, STATES_CLUE, TIER_CLUE];
+const WHOLE_CLUES = [CONFLICT_CLUE, VOTES_CLUE, HISTORY_CLUE, STATES_CLUE, TIER_CLUE, GAP_CLUE];
 
 /** A violation, with the details that a summary shows about it. */
 interface ReportedViolation {
@@ -69,7 +70,6 @@ export function firstScreen(
 ): string[] {
   const roomAfter = (facts: readonly string[]): number =>
     SCREEN_LINES - Math.min(linesAbove, MAX_LINES_ABOVE) - head.length - facts.length - foot.length - 1;
-  const brief = { ...reported, sentence: undefined };
   const violation = withFacts(reported.violation, chain);
   if (hasClue(violation, HISTORY_CLUE)) {
     // The facts have the faults and the members' states. The chain keeps only the values that an invariant has read.
@@ -90,7 +90,13 @@ export function firstScreen(
     const below = steps.length === 0 ? [] : [...chainLines(steps, paint, roomAfter(lines)), ''];
     return [...head, ...lines, ...below, ...foot];
   }
-  let facts = violationLines(reported, paint);
+  const gaps = (violation.clues ?? []).filter(({ label }) => label === GAP_CLUE);
+  const whole = {
+    ...reported,
+    violation: { ...violation, clues: [...(reported.violation.clues ?? []), ...gaps] },
+  };
+  const brief = { ...whole, sentence: undefined };
+  let facts = violationLines(whole, paint);
   const needed = chainLines(chain, paint).length;
   if (roomAfter(facts) < needed) facts = violationLines(brief, paint);
   if (roomAfter(facts) < Math.min(needed, MIN_CHAIN_LINES)) facts = violationLines(brief, paint, 1);

@@ -1,6 +1,10 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure, Share, Summary } from '../../sim/index.ts';
-import { RESPONSE_MEASURE_PREFIX, measureFormatOf } from '../../sim/format/text/measure-name.ts';
+import {
+  RESPONSE_MEASURE_PREFIX,
+  isWorkMeasure,
+  measureFormatOf,
+} from '../../sim/format/text/measure-name.ts';
 import { seedText } from '../seed.ts';
 import type { Seed } from '../seed.ts';
 import type { Cell } from './columns.ts';
@@ -22,8 +26,8 @@ export function measureTable(
   const shares: Cell[][] = [];
   for (const name of Object.keys(measures).sort()) {
     const measure = measures[name];
-    // The summary already shows the counts of responses.
-    if (measure === undefined || name.startsWith(RESPONSE_MEASURE_PREFIX)) continue;
+    // The summary already shows the counts of responses and of work.
+    if (measure === undefined || name.startsWith(RESPONSE_MEASURE_PREFIX) || isWorkMeasure(name)) continue;
     if (isShare(measure)) shares.push(shareRow(name, measure));
     else summaries.push([...summaryRow(name, measure), ...(seeds.size === 0 ? [] : [seeds.get(name) ?? ''])]);
   }

@@ -5,6 +5,7 @@ import { withoutRepeatedRemarks } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { responseLines } from './response-lines.ts';
+import { workLines } from './work-lines.ts';
 import { findingLines, mostUsefulFirst } from './attention-summary.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { runClientLines } from './client-lines.ts';
@@ -95,6 +96,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
       ),
       ['responses', responseLines(result.measures, evidence)],
+      ['work', workLines(result.measures)],
     ],
     paint.dim,
   );

@@ -17,7 +17,16 @@ import {
   slow,
 } from './kinds/network-faults.ts';
 import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
-import { abandon, blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
+import {
+  abandon,
+  blackhole,
+  dns,
+  holdResponse,
+  kill,
+  loseResponse,
+  reset,
+  terminate,
+} from './kinds/program-faults.ts';
 import { heal, restart, start } from './kinds/repairs.ts';
 import type { FaultName } from './fault-name.ts';
 
@@ -36,6 +45,8 @@ export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {
   terminate,
   blackhole,
   abandon,
+  holdResponse,
+  loseResponse,
   dns,
   crash,
   kill,

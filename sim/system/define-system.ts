@@ -16,12 +16,19 @@ import {
   namesFault,
   serviceFaults,
   sparesClients,
+  trialKinds,
 } from '../runs/input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../runs/input/settings.ts';
 import type { DeclaredSettings, Settings, StatedSettings } from '../runs/input/settings.ts';
 import { withNetwork } from '../runs/input/stated-network.ts';
 import type { SystemInput } from '../runs/input/system-input.ts';
-import { isIntenseSeed, recoveryNeededBy, withProfile, withWorkloads } from '../runs/input/workload.ts';
+import {
+  isIntenseSeed,
+  recoveryNeededBy,
+  withProfile,
+  withShortRecovery,
+  withWorkloads,
+} from '../runs/input/workload.ts';
 import { deliveryOfRequests } from '../checks/invariants/delivery.ts';
 import { completionOfDeployment } from '../checks/invariants/deployment-steps.ts';
 import { withKnownHooks } from '../checks/invariants/known-hooks.ts';
@@ -53,7 +60,7 @@ import { profileFor } from './generate/unprofiled-nodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { faultsAmong, restrictToNodes } from './generate/present-nodes.ts';
-import { serviceFaultsOf } from './generate/service-faults.ts';
+import { serviceFaultsOf, withStatesOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
 import type { Pattern } from '../runs/input/drawn-faults.ts';
 import type { CheckedRequests, LiteralRequests } from './definition/checked-requests.ts';
@@ -116,9 +123,11 @@ export function defineSystem(
   // The loader of programs sets `behavior` through `learn`, and then `currentCalibration` through
   // `calibrate`. Both affect what a seed generates, and `sampleRequests` is drawn before either is set.
   let behavior: ProgramProfile = { delays: [], syncing: [] };
-  const own = new CustomInputs(definition, (input) => configured(input.settings).systemFor(input));
   const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
   const generator = serviceFaultsOf(programs);
+  const systemFor: ConfiguredSystem['systemFor'] = (input) =>
+    withStatesOf(generator, configured(input.settings).systemFor(input), input.plan);
+  const own = new CustomInputs(definition, systemFor);
   let onBuild: ((nodes: ConfiguredSystem['specs']) => void) | null = null;
   let currentCalibration: Calibration | null = null;
   // A system that has chosen another length or limit, or has objectives, has not planned for minutes of outage.
@@ -196,6 +205,8 @@ export function defineSystem(
       instances: has('restartAll') ? system.instances : [],
       ...(has('pauseInCallback') && { clockRereads: known.clockRereads }),
       delays: known.delays,
+      trialKinds: system.cluster === null ? trialKinds(definition.faults) : [],
+      replicas: system.instances,
       hasOverload: has('overload'),
       hasLongOutages: has('longOutage'),
       // The members of a declared cluster get faults that are aimed at their roles.
@@ -217,7 +228,10 @@ export function defineSystem(
       calibration === null
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
-    const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
+    const aimed = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
+    const tried = generator.withTrials?.(aimed, ofService) ?? aimed;
+    const mayEndEarly = calibration !== null && mayBeSparse && definition.recovery === 'auto';
+    const whole = mayEndEarly ? withShortRecovery(tried, properties) : tried;
     const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
     const input = {
       ...whole,
@@ -263,6 +277,7 @@ export function defineSystem(
     ...system.programs.flatMap(({ invariants = [] }) => invariants),
     ...propertiesOfPrograms(system),
     ...generator.blackholeFamilies(namesFault(definition.faults, 'blackhole')),
+    ...(generator.workFamilies ?? []),
     ...ofRequests,
     ...(system.specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];
@@ -391,7 +406,7 @@ export function defineSystem(
       if (definition.settings === undefined) expectAcceptedProperties(definition.accept, families);
       // A search accepts nothing, so the order of events that it has found must fail too.
       const accepted = input.order === undefined && { accept: definition.accept };
-      const spec = { ...input, system: system.systemFor(input), families, ...accepted, ...observed };
+      const spec = { ...input, system: systemFor(input), families, ...accepted, ...observed };
       return quick ? spec : strictly(spec);
     },
   };

@@ -42,6 +42,9 @@ export const FAULT_TIMERS: readonly string[] = [
   ...CONNECTION_FAULTS,
   ...RESTART_CONTROLS,
   'abandon',
+  'holdResponse',
+  'releaseResponse',
+  'loseResponse',
 ];
 
 /**

@@ -164,6 +164,8 @@ const SUBJECTS = {
   redeliver: 'node',
   blackhole: 'node',
   abandon: 'node',
+  holdResponse: 'node',
+  loseResponse: 'node',
   crash: 'node',
   restart: 'node',
   start: 'node',

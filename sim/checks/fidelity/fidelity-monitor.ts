@@ -233,6 +233,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
         return this.trackRedelivery(fault.node);
       case 'blackhole':
       case 'abandon':
+      case 'holdResponse':
+      case 'loseResponse':
         // These happen inside a program, and change no link.
         return;
       default:

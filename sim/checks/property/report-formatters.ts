@@ -85,7 +85,7 @@ export interface ReportFormatters {
 
 /** Observes one run, for the report of its violation. */
 export interface FactRecorder extends Monitor<ProcessTypes> {
-  /** Returns the facts that explain the violation which has ended the run. They replace the nodes' local actions and states. */
+  /** Returns the facts that explain the violation which has ended the run. Unless they are only a gap, they replace the nodes' local actions and states. */
   factsOf(violation: Violation): readonly Clue[];
 }
 

@@ -36,7 +36,7 @@ const STOPPING: ReadonlySet<string> = new Set([
 ]);
 
 /** The faults that take no time. */
-const INSTANT: ReadonlySet<string> = new Set(['reset', 'terminate', 'blackhole', 'abandon']);
+const INSTANT: ReadonlySet<string> = new Set(['reset', 'terminate', 'blackhole', 'abandon', 'loseResponse']);
 
 /** Records when each fault of a run was active. */
 export class FaultPeriods implements Monitor<ProcessTypes> {

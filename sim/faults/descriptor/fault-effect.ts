@@ -68,6 +68,14 @@ export type FaultEffect =
     }
   /** Delivers the first message of each kind on each link to the node again. */
   | { readonly kind: 'redeliver'; readonly node: NodeRef }
+  /** Sends the node's program one signal now, and another after `for` or when all faults are healed. */
+  | {
+      readonly kind: 'signals';
+      readonly node: NodeRef;
+      readonly begin: string;
+      readonly end: string;
+      readonly for: Micros;
+    }
   /** Makes the node's program end one connection, in the way that `signal` specifies. */
   | { readonly kind: 'endConnection'; readonly node: NodeRef; readonly signal: string };
 

@@ -1,5 +1,5 @@
 import type { FaultDescriptor, FaultProblem } from '../descriptor/fault-descriptor.ts';
-import { NODE, OPTIONAL_DURATION } from '../descriptor/fault-field.ts';
+import { DURATION, NODE, OPTIONAL_DURATION } from '../descriptor/fault-field.ts';
 import { phaseOf } from '../descriptor/fault-key.ts';
 import type { FaultOf } from '../descriptor/fault-key.ts';
 import { simplerTriggers } from './simpler-fields.ts';
@@ -66,6 +66,40 @@ export const abandon: FaultDescriptor<'abandon'> = {
   label: 'abandoned request',
   describe: ({ node }) => `make ${node} abandon its request`,
   effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'abandon' }),
+  simpler: () => [],
+};
+
+/** A response that is late, so that its program stands between two calls while everything else continues. */
+export const holdResponse: FaultDescriptor<'holdResponse'> = {
+  kind: 'holdResponse',
+  scope: 'programs',
+  fields: { node: NODE, for: DURATION },
+  syntax: 'flat',
+  doc: 'Holds back the data of the connection on which a server has last sent a result to this program.',
+  noun: ['held response', 'held responses'],
+  label: 'held response',
+  describe: (fault, text) => `hold back a response to ${fault.node}${text.lasting(fault.for)}`,
+  effect: (fault) => ({
+    kind: 'signals',
+    node: fault.node,
+    begin: 'holdResponse',
+    end: 'releaseResponse',
+    for: fault.for,
+  }),
+  simpler: () => [],
+};
+
+/** A response that is lost after the server has acted. */
+export const loseResponse: FaultDescriptor<'loseResponse'> = {
+  kind: 'loseResponse',
+  scope: 'programs',
+  fields: { node: NODE },
+  syntax: 'flat',
+  doc: 'Resets the connection on which a server has last sent a result to this program.',
+  noun: ['lost response', 'lost responses'],
+  label: 'lost response',
+  describe: ({ node }) => `lose a response to ${node}`,
+  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'loseResponse' }),
   simpler: () => [],
 };
 

@@ -6,6 +6,23 @@ import { count, duration, formatApproximate } from './number-format.ts';
  */
 export const RESPONSE_MEASURE_PREFIX = 'answers with ';
 
+/** The name prefixes of the measures that count the rows written to a table, and the write commands to a Redis node. */
+export const ROWS_MEASURE_PREFIX = 'rows written to ';
+export const COMMANDS_MEASURE_PREFIX = 'write commands to ';
+
+/** The share of the faults that were aimed at a call, and have met it. */
+export const TRIALS_MEASURE = 'trials fired';
+
+/** The share of the runs in whose second half no request has written anything new. */
+export const DRY_MEASURE = 'workload ran dry';
+
+/** Whether a measure counts what a service has done. Summaries have a line for these. */
+export function isWorkMeasure(name: string): boolean {
+  return [ROWS_MEASURE_PREFIX, COMMANDS_MEASURE_PREFIX, TRIALS_MEASURE, DRY_MEASURE].some((each) =>
+    name.startsWith(each),
+  );
+}
+
 /**
  * The kind of response that is counted for a request that was not sent, because no earlier response supplied
  * a value that it needs.

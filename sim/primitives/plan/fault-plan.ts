@@ -117,6 +117,10 @@ export type Fault =
   | { readonly kind: 'blackhole'; readonly node: NodeRef }
   /** Makes a client give up its newest open HTTP request of the plan, and close that connection. */
   | { readonly kind: 'abandon'; readonly node: NodeRef }
+  /** Holds back the connection on which a server has last sent a result to this program, while its others work. */
+  | { readonly kind: 'holdResponse'; readonly node: NodeRef; readonly for: Micros }
+  /** Resets that connection. */
+  | { readonly kind: 'loseResponse'; readonly node: NodeRef }
   /**
    * A power loss: volatile state and unsynced saves are lost. The node restarts after `for`, or else with `restart` or
    * `heal: all`. With `signal`, only the process ends, and its host refuses connections. A program restarts by itself

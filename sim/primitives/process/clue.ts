@@ -11,6 +11,9 @@ export const HISTORY_CLUE = 'history';
 /** The label of a clue with the operations whose results contradict each other, oldest first. */
 export const CONFLICT_CLUE = 'conflict';
 
+/** The label of a clue with two calls of a program, and the fault between them. */
+export const GAP_CLUE = 'gap';
+
 /** The label of a clue with the votes that have elected each leader. */
 export const VOTES_CLUE = 'votes';
 

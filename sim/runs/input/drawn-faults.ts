@@ -14,11 +14,18 @@ export type FaultOption = FaultKey | 'clientCrash' | 'startup';
  * A {@link FaultOption}, or a pattern of faults. `powerOutage` cuts the power of several machines with disks,
  * `restartAll` ends all instances of one program, and `pauseInCallback` pauses a Node program between two clock reads.
  * `longOutage` takes a dependency down for up to six minutes, and `overload` pauses a server under a burst of requests.
+ * `backgroundTrials` aims faults at the gaps between the calls of timers and workers.
  */
 export type StatedFault = FaultOption | Pattern;
 
 /** A pattern of faults. */
-export type Pattern = 'powerOutage' | 'restartAll' | 'pauseInCallback' | 'longOutage' | 'overload';
+export type Pattern =
+  | 'powerOutage'
+  | 'restartAll'
+  | 'pauseInCallback'
+  | 'longOutage'
+  | 'overload'
+  | 'backgroundTrials';
 
 /** Each pattern is a default, unless the system excludes it or one of the kinds that it is made of. */
 const PARTS_OF_PATTERNS: Readonly<Record<Pattern, readonly FaultOption[]>> = {
@@ -28,6 +35,8 @@ const PARTS_OF_PATTERNS: Readonly<Record<Pattern, readonly FaultOption[]>> = {
   // Without kills, it isolates the dependency.
   longOutage: [],
   overload: ['pause'],
+  // `trialKinds` leaves out the trials of excluded kinds.
+  backgroundTrials: [],
 };
 
 const PATTERNS = entriesAsWritten(PARTS_OF_PATTERNS).map(([name]) => name as Pattern);
@@ -52,6 +61,17 @@ const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'st
 
 /** The kinds of fault that all programs get in addition to the default kinds. That generator draws them, too. */
 const PROGRAM_FAULTS: readonly FaultOption[] = ['blackhole'];
+
+/** The kinds of fault that trials of background work inject, each with the more general kind that excludes it too. */
+const TRIAL_FAULTS: readonly (readonly [kind: FaultOption, general: FaultOption])[] = [
+  ['holdResponse', 'pause'],
+  ['loseResponse', 'reset'],
+  ['pause', 'pause'],
+  ['kill', 'crash'],
+];
+
+/** The kinds that only those trials inject. */
+const ONLY_IN_TRIALS: readonly FaultOption[] = ['holdResponse', 'loseResponse'];
 
 /**
  * Changes to the default kinds of fault. Unlike a list, it includes the kinds that later releases add.
@@ -84,6 +104,17 @@ export function serviceFaults(stated: StatedFaults = {}, isService: boolean): re
   );
 }
 
+/** Returns the kinds of fault that a service's trials of background work may inject. */
+export function trialKinds(stated: StatedFaults = {}): readonly FaultOption[] {
+  const { except = [] } = isList(stated) ? {} : stated;
+  const hasAll = hasPattern(stated, 'backgroundTrials');
+  return TRIAL_FAULTS.filter(
+    ([kind, general]) =>
+      (ONLY_IN_TRIALS.includes(kind) && namesFault(stated, kind)) ||
+      (hasAll && !except.includes(kind) && !except.includes(general)),
+  ).map(([kind]) => kind);
+}
+
 /** Whether a system asks for a kind of fault by name, in its list or in `also`. */
 export function namesFault(stated: StatedFaults = {}, kind: StatedFault): boolean {
   const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
@@ -110,7 +141,7 @@ export function drawnFaults(
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
   const general = kinds
     .filter((kind) => !isPattern(kind))
-    .filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
+    .filter((kind) => ![...SERVICE_FAULTS, ...PROGRAM_FAULTS, ...ONLY_IN_TRIALS].includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }
 

@@ -24,6 +24,10 @@ const A_NODE: Need = { what: 'a node that it can hit within the limits of atMost
 const TWO_NODES: Need = { what: 'two nodes', isPossible: ({ system }) => system.names.length > 1 };
 const A_CONNECTION: Need = { what: 'a program with a TCP connection', isPossible: hasPrograms };
 const A_SERVER: Need = { what: 'a program that gets HTTP requests', isPossible: hasServers };
+const BACKGROUND_WORK: Need = {
+  what: 'a service whose timers or workers call a server',
+  isPossible: hasServers,
+};
 
 /** The kinds after which a node is down. */
 const STOPPING: readonly StatedFault[] = [
@@ -60,6 +64,9 @@ const NEEDS: Readonly<Record<StatedFault, Need | null>> = {
   blackhole: A_CONNECTION,
   dns: { what: 'a program that is no database', isPossible: hasServers },
   abandon: A_SERVER,
+  holdResponse: BACKGROUND_WORK,
+  loseResponse: BACKGROUND_WORK,
+  backgroundTrials: BACKGROUND_WORK,
   overload: A_SERVER,
   startup: { what: 'a service, which is a system with a database or an HTTP client', isPossible: hasServers },
   terminate: { what: 'a database', isPossible: ({ system }) => system.databases.length > 0 },
@@ -186,6 +193,7 @@ class InjectedKinds {
         'overload',
         key === 'pause' && namesFault(definition.faults, 'overload') && input.plan.requests.some(isInBurst),
       ],
+      ['backgroundTrials', key === 'holdResponse' || key === 'loseResponse'],
       // Every fault ends, and every node that is down starts again, at the latest when the recovery begins.
       ['heal', key !== 'heal'],
       ['restart', STOPPING.includes(key)],

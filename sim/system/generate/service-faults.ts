@@ -2,9 +2,11 @@ import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Calibration, ProgramProfile } from '../../runs/input/calibration.ts';
 import type { FaultOption } from '../../runs/input/drawn-faults.ts';
 import type { SystemInput } from '../../runs/input/system-input.ts';
-import type { TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { FaultPlan, TimedRequest } from '../../primitives/plan/fault-plan.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { PropertyFamily } from '../../checks/property/property.ts';
+import type { System } from '../../world/spec/system.ts';
+import type { StateDefinition } from '../../world/spec/state-definition.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 
 /** The nodes, kinds of fault and requests from which a service's faults are drawn. */
@@ -42,6 +44,10 @@ export interface ServiceChoices {
    * {@link ProgramProfile.promptKinds}.
    */
   readonly sparseTraffic?: { readonly workloads: readonly string[]; readonly promptKinds: readonly string[] };
+  /** The kinds of fault that trials of background work may inject. Default: none. */
+  readonly trialKinds?: readonly FaultOption[];
+  /** All groups of nodes that run the same program. Default: none. */
+  readonly replicas?: readonly (readonly string[])[];
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
@@ -57,8 +63,14 @@ export interface ServiceFaultGenerator {
   withStartupFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Widens the windows of races in some runs, and aims faults at narrow ones. */
   withWindows?(input: SystemInput, choices: ServiceChoices): SystemInput;
-  /** Replaces the faults of some runs with a silent connection. It is called last. */
+  /** Replaces the faults of some runs with a silent connection. */
   withBlackhole(input: SystemInput, choices: ServiceChoices): SystemInput;
+  /** Puts trials of background work before the faults of some runs. It is called last. */
+  withTrials?(input: SystemInput, choices: ServiceChoices): SystemInput;
+  /** Returns the state of this name for which a plan can wait, if programs have it. */
+  stateOf?(name: string): StateDefinition<ProcessTypes> | undefined;
+  /** The monitors that record what programs have done. Default: none. */
+  readonly workFamilies?: readonly PropertyFamily<ProcessTypes>[];
   /** Returns the monitors that follow silent connections. `isNamed` is true if the system asks for that fault. */
   blackholeFamilies(isNamed: boolean): readonly PropertyFamily<ProcessTypes>[];
 }
@@ -74,6 +86,19 @@ const NO_FAULTS: ServiceFaultGenerator = {
   withBlackhole: (input) => input,
   blackholeFamilies: () => [],
 };
+
+/** Returns the system with the states of programs for which a plan waits. */
+export function withStatesOf(
+  generator: ServiceFaultGenerator,
+  system: System<ProcessTypes>,
+  plan: FaultPlan,
+): System<ProcessTypes> {
+  const states = [...plan.faults, ...plan.requests].flatMap(({ after }) => {
+    const state = after && generator.stateOf?.(after.state);
+    return after === undefined || state === undefined ? [] : [[after.state, state] as const];
+  });
+  return states.length === 0 ? system : { ...system, states: new Map([...(system.states ?? []), ...states]) };
+}
 
 /** Returns the fault generator of the first program that has one, or a generator that adds nothing. */
 export function serviceFaultsOf(

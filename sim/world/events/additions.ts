@@ -1,3 +1,4 @@
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Agenda } from './agenda.ts';
@@ -60,10 +61,10 @@ export class Additions<T extends ProcessTypes> {
    *
    * @throws {SpecError} if the fault is invalid
    */
-  fault(fault: Fault): void {
+  fault(fault: Fault, delay: Micros = 0): void {
     const { world, names, agenda } = this.parts;
     checkFault('fault', fault, { names: new Set(names), messageKinds: world.system.messageKinds });
-    agenda.add(fault);
+    agenda.add(fault, delay);
   }
 
   /** Sends a request to a node, as the plan would. */

@@ -39,9 +39,9 @@ export class Agenda<T extends ProcessTypes> {
     });
   }
 
-  /** Queues a fault for the current time, after the events that are already due. */
-  add(fault: Fault): void {
-    const at = this.world.now;
+  /** Queues a fault for the current time or later, after the events that are already due by then. */
+  add(fault: Fault, delay: Micros = 0): void {
+    const at = this.world.now + delay;
     this.push(at, FAULT, this.faults.push({ at, fault }) - 1);
   }
 

@@ -9,7 +9,7 @@ import { digestOfText } from '../../primitives/values/rolling-hash.ts';
 import { traceLine } from '../../primitives/values/trace-line.ts';
 import { holdDown, releaseHeld } from '../nodes/held-programs.ts';
 import type { NodePower } from '../nodes/node-power.ts';
-import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
+import { advanceSignal, sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
 import type { PauseInStep } from '../state/effects.ts';
 import { durableOf } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
@@ -44,6 +44,8 @@ export class FaultInjector<T extends ProcessTypes> {
   private readonly disks: DiskFaults<T>;
   private readonly deployment: Deployment<T>;
   private serial = 0;
+  /** The signals with which faults end. */
+  private readonly endSignals = new Set<string>();
   /** The injected faults in order of injection, keyed by their index in the plan. */
   private readonly injected = new Map<number, InjectedFault>();
 
@@ -269,6 +271,13 @@ export class FaultInjector<T extends ProcessTypes> {
         return true;
       case 'redeliver':
         return machine.up && machine.program === null && this.links.redeliver(machine.index);
+      case 'signals':
+        this.endSignals.add(effect.end);
+        return (
+          machine.up &&
+          sendSignal(world, machine, effect.begin) &&
+          sendSignal(world, machine, effect.end, effect.for)
+        );
       case 'endConnection':
         return machine.up && sendSignal(world, machine, effect.signal);
     }
@@ -377,6 +386,7 @@ export class FaultInjector<T extends ProcessTypes> {
       if (machine.clock.ppm !== machine.ownPpm) setDrift(world, machine, machine.ownPpm);
       if (machine.paused) this.endPause(machine);
       releaseHeld(world, machine);
+      for (const signal of this.endSignals) advanceSignal(world, machine, signal);
       if (!machine.up && machine.starts > 0) this.power.scheduleStart(machine, world.now);
     }
   }

@@ -1,12 +1,12 @@
 import type { Micros } from '../../../../sim/index.ts';
+import type { ServerKind } from '../../../programs/calls/call.ts';
 import type { UserStack } from '../../../programs/runtime/labels/user-stack.ts';
 import type { Operation } from '../../../programs/calls/protocols/protocol.ts';
 
 /** The two requests of an experiment. A retry is `B`. */
 export type ActorName = 'A' | 'B';
 
-/** The kinds of server that a request can call. */
-export type ServerKind = 'postgres' | 'mariadb' | 'sqlite' | 'mongodb' | 'redis' | 'http' | 'smtp';
+export type { ServerKind };
 
 /**
  * Identifies a call of a request across experiments. Its position would not do, because caches and periodic

@@ -2,13 +2,18 @@ import { isHandshake } from '../../node/tls/handshake.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
 
+const MAX_LINE_LENGTH = 8192;
+const REQUEST_LINE = /^([A-Z]+) (\S+) HTTP\/1\./;
+const PARTIAL_LINE = /^[A-Z]+(?: \S*(?: [HTP/1]*)?)?$/;
+
 /**
- * Parses HTTP/1.1 requests to a mock. The first chunk of a request is the operation, and the rest is queued
- * behind it.
+ * Parses HTTP/1.1 requests. The chunk that completes a request line is the operation, and the rest is queued behind it.
  */
 export class HttpProtocol implements Protocol {
   private readonly node: string;
   private isEncrypted: boolean | null = null;
+  /** The beginning of a request line whose end has not arrived. */
+  private partialLine = '';
 
   constructor(node: string) {
     this.node = node;
@@ -16,7 +21,11 @@ export class HttpProtocol implements Protocol {
 
   split(bytes: Buffer): readonly Unit[] {
     this.isEncrypted ??= isHandshake(bytes);
-    const [, method, target = ''] = /^([A-Z]+) (\S+) HTTP\/1\./.exec(bytes.toString('latin1', 0, 8192)) ?? [];
+    const own = bytes.toString('latin1', 0, MAX_LINE_LENGTH);
+    const text = this.partialLine + own;
+    const [, method, target = ''] = REQUEST_LINE.exec(text) ?? REQUEST_LINE.exec(own) ?? [];
+    this.partialLine =
+      method === undefined && text.length < MAX_LINE_LENGTH && PARTIAL_LINE.test(text) ? text : '';
     if (this.isEncrypted || method === undefined) return [opaque(bytes)];
     const { node } = this;
     const operation = {
@@ -31,6 +40,7 @@ export class HttpProtocol implements Protocol {
   replies(data: Buffer): readonly Reply[] {
     const [, status] = /^HTTP\/1\.\d ([2-5]\d\d)/.exec(data.toString('latin1', 0, 12)) ?? [];
     if (status === undefined) return [];
+    this.partialLine = '';
     return [{ result: status, isError: Number(status) >= 400, isInTransaction: false }];
   }
 }

@@ -1,9 +1,9 @@
 import { formatResult } from '../../databases/mariadb/format-packets.ts';
 import { parseResponse, encodePacket, parsePackets } from '../../databases/mariadb/protocol.ts';
-import type { Packet } from '../../databases/mariadb/protocol.ts';
+import type { Packet, ServerResponse } from '../../databases/mariadb/protocol.ts';
 import { COMMANDS, LAST_PREPARED, ResponseReader } from './mariadb-responses.ts';
-import { opaque } from './protocol.ts';
-import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
+import { MAX_KEYS, opaque } from './protocol.ts';
+import type { Operation, Protocol, Reply, Rows, Unit } from './protocol.ts';
 import { sqlOperation } from './sql.ts';
 
 const TLS_REQUEST_BYTES = 32;
@@ -58,7 +58,7 @@ export class MariadbProtocol implements Protocol {
       if (!WITH_REPLY.includes(code)) return [];
       const parsed = parseResponse(isError ? [packet] : response);
       const result = parsed === null ? '' : formatResult(parsed, operation?.text);
-      return { result, isError, isInTransaction: responses.isInTransaction };
+      return { result, isError, isInTransaction: responses.isInTransaction, rows: rowsIn(parsed) };
     });
   }
 
@@ -85,6 +85,15 @@ export class MariadbProtocol implements Protocol {
       ? { bytes, operation, hasReply: true, statements: [text] }
       : opaque(bytes);
   }
+}
+
+/** A row of text begins with the length of its first value. A binary one begins with 0, and is compared as a whole. */
+function rowsIn(response: ServerResponse | null): Rows {
+  const rows = response?.kind === 'rows' ? response.rows.slice(0, MAX_KEYS) : [];
+  return {
+    keys: rows.map((row) => row.toString('latin1', 1, row[0] === 0 ? row.length : 1 + (row[0] ?? 0))),
+    changed: response?.kind === 'done' ? response.changed : 0,
+  };
 }
 
 /** The id of the prepared statement in a command or a response, or -1 if the packet is too short. */

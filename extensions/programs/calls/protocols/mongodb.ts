@@ -6,8 +6,8 @@ import {
 } from '../../databases/mongodb/commands.ts';
 import { MessageReader, expectsResponse, parseMessage } from '../../databases/mongodb/protocol.ts';
 import type { Document } from '../../databases/mongodb/protocol.ts';
-import { ANY_TABLE, opaque } from './protocol.ts';
-import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
+import { ANY_TABLE, MAX_KEYS, opaque } from './protocol.ts';
+import type { Operation, Protocol, Reply, Rows, Unit } from './protocol.ts';
 import { plainTableName } from './sql.ts';
 
 /** These commands touch no document, apart from `getMore`, which continues a read that has been counted. */
@@ -35,8 +35,29 @@ export class MongodbProtocol implements Protocol {
       result: formatResponse(body),
       isError: body['ok'] !== 1 || 'writeErrors' in body,
       isInTransaction: this.command['autocommit'] === false && !endsTransaction(this.command),
+      rows: rowsIn(body, accessOf(this.command) === 'write'),
     }));
   }
+}
+
+function rowsIn({ cursor, value, n, nModified, upserted }: Document, isWrite: boolean): Rows {
+  const { firstBatch = [value ?? []].flat() } = Object(cursor) as { readonly firstBatch?: unknown[] };
+  const keys = firstBatch
+    .slice(0, MAX_KEYS)
+    .map((each) => JSON.stringify((Object(each) as Document)['_id'] ?? each));
+  const counted = Number(nModified ?? n ?? keys.length) + (Array.isArray(upserted) ? upserted.length : 0);
+  return { keys, changed: isWrite ? counted : 0 };
+}
+
+/** Returns the names of the fields in a command's filter and update, which tell the commands on one collection apart. */
+function fieldsIn({ filter, query, update, updates, deletes, pipeline }: Document): string {
+  const namesIn = (value: unknown): readonly string[] => {
+    if (Array.isArray(value)) return namesIn(value[0]);
+    const isDocument =
+      typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+    return isDocument ? Object.entries(value).flatMap(([name, inner]) => [name, ...namesIn(inner)]) : [];
+  };
+  return [filter, query, update, updates, deletes, pipeline].flatMap(namesIn).join(' ');
 }
 
 function operationOf(command: Document): Operation | null {
@@ -51,6 +72,7 @@ function operationOf(command: Document): Operation | null {
   return {
     text: formatCommand(command),
     shape: `${name} ${String(target)}`,
+    pattern: `${name} ${String(target)} ${fieldsIn(command)}`.trim(),
     reads: name === 'insert' ? [] : tables,
     writes: access === 'read' ? [] : tables,
     onlyInserts: name === 'insert',

@@ -3,8 +3,8 @@ import type { Message } from '../../databases/postgres/messages.ts';
 import { resultsIn, statementsIn } from '../../databases/postgres/statements.ts';
 import { POSTGRES, replaceTokens, tokenize } from '../../databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../databases/shared/sql-tokens.ts';
-import { opaque } from './protocol.ts';
-import type { Protocol, Reply, Unit } from './protocol.ts';
+import { MAX_KEYS, opaque } from './protocol.ts';
+import type { Protocol, Reply, Rows, Unit } from './protocol.ts';
 import { sqlOperation } from './sql.ts';
 
 const HEADER_BYTES = 5;
@@ -85,7 +85,10 @@ export class PostgresProtocol implements Protocol {
 
   private replyOf(responses: readonly Message[]): Reply {
     return {
-      result: resultsIn(responses).join('; '),
+      get result() {
+        return resultsIn(responses).join('; ');
+      },
+      rows: rowsIn(responses),
       isError: responses.some(({ kind }) => kind === 'E'),
       isInTransaction: this.isInTransaction,
     };
@@ -112,6 +115,21 @@ export class PostgresProtocol implements Protocol {
     this.unsent = this.unsent.subarray(length);
     return bytes;
   }
+}
+
+function rowsIn(responses: readonly Message[]): Rows {
+  const keys: string[] = [];
+  let changed = 0;
+  for (const { kind, body } of responses) {
+    if (kind === 'C')
+      changed += Number(/^(?:INSERT \d+|UPDATE|DELETE|MERGE) (\d+)/.exec(String(body))?.[1] ?? 0);
+    if (kind !== 'D' || body.length < 6 || keys.length >= MAX_KEYS) continue;
+    const length = body.readInt32BE(2);
+    const key = body.toString('latin1', 6, 6 + Math.max(0, length));
+    // A lone null or false is how a function says that it has got no job or no lock.
+    if (body.readUInt16BE(0) > 1 || (length >= 0 && key !== 'f')) keys.push(key);
+  }
+  return { keys, changed };
 }
 
 /** Replaces the parameters of a statement by literals. */

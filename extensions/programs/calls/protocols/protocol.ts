@@ -6,6 +6,8 @@ export interface Operation {
   readonly text: string;
   /** The text without its values, by which the same operation is recognised in another experiment. */
   readonly shape: string;
+  /** A finer `shape`, where that has only the name of a command. */
+  readonly pattern?: string;
   /** The tables that the operation reads. For Redis and mocks, this is the name of the node. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
@@ -30,7 +32,20 @@ export interface Reply {
   readonly result: string;
   readonly isError: boolean;
   readonly isInTransaction: boolean;
+  /** Absent for a server without rows. */
+  readonly rows?: Rows;
 }
+
+/** What a database has found and changed. */
+export interface Rows {
+  /** The first value of each returned row, up to {@link MAX_KEYS}. */
+  readonly keys: readonly string[];
+  /** The number of rows that it reports as inserted, updated or deleted. */
+  readonly changed: number;
+}
+
+/** The number of rows by which results are compared. */
+export const MAX_KEYS = 20;
 
 /**
  * A parser for one connection. The units that it returns hold exactly the bytes that the client has sent, in

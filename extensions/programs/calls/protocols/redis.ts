@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { formatValue } from '../../databases/redis/command-action.ts';
 import { ErrorReply, ValueReader, parseValue } from '../../databases/redis/protocol.ts';
-import { opaque } from './protocol.ts';
-import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
+import type { Value } from '../../databases/redis/protocol.ts';
+import { MAX_KEYS, opaque } from './protocol.ts';
+import type { Operation, Protocol, Reply, Rows, Unit } from './protocol.ts';
 
 const ASTERISK = 0x2a;
 /** Matches control characters other than white space, and the replacement for bytes that are not UTF-8. */
@@ -52,6 +53,7 @@ export class RedisProtocol implements Protocol {
         result: formatValue(value),
         isError: value instanceof ErrorReply,
         isInTransaction: false,
+        rows: rowsIn(value),
       }));
   }
 
@@ -68,8 +70,40 @@ export class RedisProtocol implements Protocol {
       this.queued = null;
     }
     if (HOUSEKEEPING.test(verb)) return null;
-    return { text, shape: verb, reads: [this.node], writes: READ_COMMANDS.test(verb) ? [] : [this.node] };
+    const commands = verb === 'EXEC' ? text.split('; ').slice(1, -1) : [text];
+    const pattern = commands.map(commandPattern).join('; ');
+    return {
+      text,
+      shape: verb,
+      pattern,
+      reads: [this.node],
+      writes: READ_COMMANDS.test(verb) ? [] : [this.node],
+    };
   }
+}
+
+/** Returns the name of a command and its first key, without the parts that have digits. */
+function commandPattern(command: string): string {
+  const words = command.split(' ', 3);
+  return words
+    .slice(0, words[1] === '…' ? 3 : 2)
+    .join(' ')
+    .replace(/[\w-]*\d[\w-]*/g, '?');
+}
+
+/** Strings count as rows. `OK` and a positive number count as a change, because that is how writes reply. */
+function rowsIn(reply: Value): Rows {
+  const valuesIn = (value: Value): readonly Value[] =>
+    value instanceof Map
+      ? [...(value as ReadonlyMap<Value, Value>).values()]
+      : Array.isArray(value)
+        ? (value as readonly Value[]).slice(0, MAX_KEYS).flatMap(valuesIn)
+        : [value];
+  const values = valuesIn(reply).slice(0, MAX_KEYS);
+  return {
+    keys: values.filter((value): value is string => typeof value === 'string' && value !== 'OK'),
+    changed: Number(values.some((value) => value === 'OK' || (typeof value === 'number' && value > 0))),
+  };
 }
 
 /** Replaces a binary argument by a digest, because calls are told apart by their texts. */

@@ -1,3 +1,4 @@
+import { declareProtocol } from '../../calls/observed-transport.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
@@ -117,6 +118,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }
         if (others.length === 0) program.admin = dataAccess(server, enqueue);
+        else declareProtocol(program, 'mongodb');
         return new MongoMemberProtocol(program, admin, {
           members: membersFor(program),
           database,

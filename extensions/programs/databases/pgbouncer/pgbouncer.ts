@@ -1,5 +1,6 @@
 import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
+import { declareProtocol } from '../../calls/observed-transport.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { serverUser } from '../postgres/installation.ts';
@@ -85,6 +86,7 @@ export function pgbouncer(options: PgbouncerOptions): ProgramProcess {
         );
       },
       async start(server, program) {
+        declareProtocol(program, 'postgres');
         await server.start(nextRoundInput(program));
         return { aliases: new Map([[5432, PORT]]) };
       },

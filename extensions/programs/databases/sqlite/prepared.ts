@@ -1,4 +1,6 @@
+import { recordSqliteCall } from '../../calls/sqlite-calls.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
 import { statementAction } from '../shared/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
@@ -134,7 +136,23 @@ export class PreparedStatement {
       return statementAction(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
     });
     if (failure !== null) throw failure;
-    sqliteTapOf(currentProgramOrNull()?.kernel.tap)?.sqliteExecuted(this.connection, this.expanded);
+    const kernel = currentProgramOrNull()?.kernel;
+    if (kernel === undefined || kernel.isObserved) return;
+    if (kernel.tap === null) this.recordCall(kernel, rows, tracedRows);
+    else sqliteTapOf(kernel.tap)?.sqliteExecuted(this.connection, this.expanded);
+  }
+
+  private recordCall(kernel: Kernel, rows: number, firstRows: readonly unknown[]): void {
+    const { connection, expanded } = this;
+    const changed = CHANGING.test(expanded) ? this.library.calls.sqlite3_changes(connection.handle) : 0;
+    recordSqliteCall(kernel, connection, expanded, {
+      get result() {
+        return rows > 0 ? formatResult(rows, firstRows) : formatRows(changed);
+      },
+      isError: false,
+      isInTransaction: !connection.isAutocommit,
+      rows: { keys: firstRows.map((row) => String((row as readonly unknown[])[0])), changed },
+    });
   }
 
   finalize(): void {

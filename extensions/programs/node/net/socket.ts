@@ -31,6 +31,7 @@ import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
 import { recordError, recordUse } from '../../runtime/error-origins.ts';
 import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
+import { acceptedTransport } from '../../calls/observed-transport.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 import { NODE_VERSION } from '../process/version.ts';
 import { destinationOf } from '../../os/tcp/addresses.ts';
@@ -400,7 +401,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     host: string | undefined,
     inContext: (action: () => void) => void,
   ): void {
-    const transport = this.#program.kernel.tap?.accepted(this.#program, connection) ?? connection;
+    const transport = acceptedTransport(this.#program, connection, this, connection);
     this.#connection = transport;
     this._handle = this.newHandle();
     this.#hasPath = typeof connection.port === 'string';

@@ -2,6 +2,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
+import { acceptedTransport } from '../../calls/observed-transport.ts';
 import { program } from '../../runtime/current.ts';
 import {
   withCode,
@@ -423,8 +424,10 @@ export class TLSSocket extends Socket implements HandshakeListener {
       if (error !== undefined && !(stream instanceof Socket)) this._emitTLSError(error);
       else this.destroy(error);
     });
-    const tap = this._tlsOptions.isServer === true ? program().kernel.tap : null;
-    const transport = tap?.accepted(program(), this.#channel) ?? this.#channel;
+    const transport =
+      this._tlsOptions.isServer === true
+        ? acceptedTransport(program(), this.#channel, stream)
+        : this.#channel;
     this.connection = transport;
     transport.use(this);
     if (this._tlsOptions.isServer === true) this.#channel.begin(createServerHandshake(this, this.#context));

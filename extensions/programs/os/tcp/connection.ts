@@ -187,6 +187,11 @@ export class Connection implements Transport, SenderConnection {
     if (this.receiving.resume()) this.scheduleAck();
   }
 
+  /** Begins or ends a fault that keeps the received data from the program. */
+  holdBack(isOn: boolean): void {
+    if (!this.isOver && this.receiving.holdBack(isOn)) this.scheduleAck();
+  }
+
   /** Closes the program's end, which reads no more. Written data still arrives. */
   close(): void {
     if (this.isOver || this.isClosed) return;

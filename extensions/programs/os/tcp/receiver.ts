@@ -33,6 +33,8 @@ export class Receiver {
   private isFlowing = true;
   /** True from `pause` until `resume`. Unlike backpressure, it holds back EOF even if no data is unread. */
   private isPaused = false;
+  /** Whether a fault keeps all data from the reader, whatever the reader does. */
+  private isHeldBack = false;
 
   /** The free receive window, in bytes. */
   get window(): number {
@@ -99,6 +101,16 @@ export class Receiver {
     if (this.isFlowing) return false;
     this.isFlowing = true;
     this.isPaused = false;
+    return this.deliverUnread();
+  }
+
+  /** Begins or ends a fault that holds the data back. Returns whether a window update should be sent. */
+  holdBack(isOn: boolean): boolean {
+    this.isHeldBack = isOn;
+    return !isOn && this.deliverUnread();
+  }
+
+  private deliverUnread(): boolean {
     const { unread } = this;
     const wasWindowLow = this.window < WINDOW_BYTES / 2;
     this.unread = [];
@@ -110,7 +122,7 @@ export class Receiver {
 
   private deliver(data: string): void {
     const { reader } = this;
-    if (this.isFlowing && reader !== null) {
+    if (this.isFlowing && !this.isHeldBack && reader !== null) {
       this.isFlowing = reader.receivedText?.(data) ?? reader.received(Buffer.from(data, 'latin1'));
       return;
     }
@@ -119,7 +131,14 @@ export class Receiver {
   }
 
   private deliverEof(): void {
-    if (this.hasEnded || this.isPaused || this.finSequence !== this.nextSequence || this.hasUnread) return;
+    if (
+      this.hasEnded ||
+      this.isPaused ||
+      this.isHeldBack ||
+      this.finSequence !== this.nextSequence ||
+      this.hasUnread
+    )
+      return;
     this.hasEnded = true;
     this.reader?.ended();
   }

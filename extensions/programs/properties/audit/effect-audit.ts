@@ -3,6 +3,7 @@ import type { Fault, ProcessTypes, WorldView } from '../../../../sim/index.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { LINK_FAULTS, effectOf, needsEffect } from '../../../../sim/system/audit/effect-audit.ts';
+import { lastResultOf } from '../../calls/response-faults.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import { NetworkDisk } from '../../os/machines/network-disk.ts';
@@ -23,6 +24,11 @@ interface Effect {
   readonly usesDisk?: (program: RunningProgram) => boolean;
 }
 
+const A_RESULT: Effect = {
+  needs: 'a call that has a result',
+  hits: ({ kernel }) => lastResultOf(kernel) !== null,
+};
+
 /** The kinds of fault that do nothing to a program that lacks something. */
 const EFFECTS = {
   reset: {
@@ -31,6 +37,8 @@ const EFFECTS = {
   },
   terminate: { needs: 'an open session', hits: (program) => (sessionsOf(program)?.all.size ?? 0) > 0 },
   abandon: { needs: 'an open request', hits: (program) => openRequests.get(program).size > 0 },
+  holdResponse: A_RESULT,
+  loseResponse: A_RESULT,
   blackhole: { needs: 'a connection', showsIn: isBlackholeNote },
   dns: {
     needs: 'a lookup of a name',

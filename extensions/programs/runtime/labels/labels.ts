@@ -1,6 +1,7 @@
 import { MASKED_TEXT_FRAME } from '../../../../platform/secrets/byte-withholder.ts';
 import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 import type { ReportFormatters } from '../../../../sim/index.ts';
+import { GapFacts } from '../../calls/gap-facts.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
 import { formatMongoMessage } from '../../databases/mongodb/commands.ts';
 import { formatExchange } from '../../databases/redis/command-action.ts';
@@ -94,10 +95,13 @@ export const programLabels: ReportFormatters = {
       ? formatStatement(action as StatementAction)
       : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
+  facts: (view) => new GapFacts(view),
   // The machine has one timer for all of a program's timers.
   timer(name) {
     if (isSignal(name)) return `receives ${name}`;
     if (name === 'hold' || name === 'release') return name === 'hold' ? 'is kept down' : 'may start again';
+    if (name === 'holdResponse') return 'has a response held back';
+    if (name === 'releaseResponse') return 'has its response released';
     return isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait';
   },
   note(note: unknown) {

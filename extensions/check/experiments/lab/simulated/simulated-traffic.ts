@@ -3,15 +3,9 @@ import type { SqliteTap } from '../../../../programs/databases/sqlite/sqlite-tap
 import type { MissingHost } from '../../../../programs/os/tcp/missing-server.ts';
 import type { Transport } from '../../../../programs/os/tcp/transport.ts';
 import type { Segment } from '../../../../programs/os/tcp/segment.ts';
-import type { Admin } from '../../../../programs/runtime/admin.ts';
 import { ExitError, program } from '../../../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
-import { MariadbProtocol } from '../../../../programs/calls/protocols/mariadb.ts';
-import { HttpProtocol, SmtpProtocol } from '../../../../programs/calls/protocols/http-and-smtp.ts';
-import { MongodbProtocol } from '../../../../programs/calls/protocols/mongodb.ts';
-import { PostgresProtocol } from '../../../../programs/calls/protocols/postgres.ts';
-import type { Protocol } from '../../../../programs/calls/protocols/protocol.ts';
-import { RedisProtocol } from '../../../../programs/calls/protocols/redis.ts';
+import { PROTOCOLS } from '../../../../programs/calls/protocols/protocol-table.ts';
 import { sqlOperation } from '../../../../programs/calls/protocols/sql.ts';
 import { SQLITE } from '../../../../programs/databases/shared/sql-tokens.ts';
 import { Gate } from '../gate.ts';
@@ -20,15 +14,6 @@ import { Causes } from './causes.ts';
 import { LateWrites } from './late-writes.ts';
 import type { Cause } from './causes.ts';
 import { inStepOf } from './scheduler.ts';
-
-const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>> = {
-  postgres: PostgresProtocol,
-  mariadb: MariadbProtocol,
-  mongodb: MongodbProtocol,
-  redis: RedisProtocol,
-  http: HttpProtocol,
-  smtp: SmtpProtocol,
-};
 
 /** Follows the programs of a world: attributes their calls to requests, and puts a gate before each connection to a server. */
 export class TrafficTap implements SqliteTap<SqliteConnection> {
