@@ -74,6 +74,21 @@ describe("a leader's report that a member is offline", () => {
     expect(isOnline(after(...times), 0, 2)).toBe(online);
   });
 
+  it.each([
+    ['one round', ROUND, true],
+    ['two rounds', [...ROUND, 2500, 2750, 3000], false],
+  ])('for a member that the leader hears again, leaves it online after %s: %j', (_, times, online) => {
+    const now = (Math.max(...times) + 250) * MS;
+    expect(isOnline(receive(after(...times), 1, now, { view, validFor: [0, 0, SECOND] }), 0, 2)).toBe(online);
+  });
+
+  it('states for how long a proof is expected of a member that has ended its silence', () => {
+    const { out: own, effects } = recordingOutbox();
+    const resumed = receive(startStatus(at(0, follower()), out), 1, 10 * SECOND, { echo: -1 });
+    onBeat(resumed, at(11 * SECOND, leader(11 * SECOND)), own);
+    expect(effects.sent[0]?.message).toMatchObject({ validFor: [0, 100 * MS, 0] });
+  });
+
   it('ends one base timeout after the last complete round', () => {
     const flapping = after(...ROUND, 2750, 3250, 3750);
     const listedAt = (now: number) => isOnline(onExpiry(flapping, at(now, follower()), out), 0, 2);

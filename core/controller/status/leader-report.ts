@@ -38,6 +38,7 @@ export function reportedStatus({ view, endsAt }: LeaderReport, node: NodeId): bo
  * "Online" ends with the leader's own proof of life. The evidence for "offline" is a whole round in which this controller
  * has had every heartbeat of the leader: a leader that has just come back, or whose link flaps, cannot hear the others.
  * It outlasts a lost heartbeat, but ends as soon as the leader no longer echoes this controller promptly.
+ * A leader's TCP connections resume at different times, so a member that it has just heard again gets a second round.
  */
 export function reportOfHeartbeat(
   previous: LeaderReport | null,
@@ -63,7 +64,8 @@ export function reportOfHeartbeat(
       ? Math.min(roundEndsAt, echo + round)
       : ENDED;
   const endsAt = view.online.map((online, id) => {
-    if (online === undefined) return ENDED;
+    const isReturning = online === false && (validFor?.[id] ?? 0) > 0 && sentAt - since < 2 * round;
+    if (online === undefined || isReturning) return ENDED;
     const end = Math.min(online ? sentAfter + (validFor?.[id] ?? 0) : offlineUntil(id), reachableUntil);
     return end > now ? end : ENDED;
   });

@@ -221,16 +221,6 @@ describe('heartbeats', () => {
     expect(onBeat(held, at(9 * SECOND, leader(400 * MS)), out).view).toBeNull();
   });
 
-  it('give no status for a member that has ended its silence, until its proof of life has had a round to arrive', () => {
-    const { out } = recordingOutbox();
-    const resumedAt = 10 * SECOND;
-    const silent = startStatus(at(0, follower()), out);
-    const resumed = onHeartbeat(silent, 1, heartbeat(1), at(resumedAt, leader(resumedAt)), out);
-    const viewAt = (now: number) => onBeat(resumed, at(now, leader(now)), out).view?.online;
-    expect(viewAt(resumedAt + SECOND)).toEqual([true, undefined, false]);
-    expect(viewAt(resumedAt + 1100 * MS)).toEqual([true, false, false]);
-  });
-
   it('report the status of a member whose removal is not yet committed, because the others still list it', () => {
     const { out, effects } = recordingOutbox();
     const lacking = { index: 9, members: MEMBERS.slice(0, 2), removed: [] };
