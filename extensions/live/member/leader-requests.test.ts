@@ -11,6 +11,7 @@ it("ignores a response that the leader sent to the member's previous process, be
         version: 0,
         isSuspended: () => false,
         awaits: () => false,
+        giveUp: () => undefined,
         isStalled: () => false,
         leader: () => 2,
         request: () => -1,

@@ -24,8 +24,9 @@ export interface RequestPort<M extends MachineTypes> {
   readonly version: number;
   /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
   isSuspended(): boolean;
-  /** Returns whether the outcome of a command waits for an absent voter. */
+  /** Returns whether the outcome of a command may depend on a voter. */
   awaits(voter: NodeIndex): boolean;
+  giveUp(voter: NodeIndex): void;
   /** Returns whether such a wait has lasted for several seconds. */
   isStalled(): boolean;
   /** Returns whether the member, as the leader, logs the success of the commands that it appends now. */
@@ -132,7 +133,8 @@ export class LeaderRequests<M extends MachineTypes> {
       onResponse(busy);
       return -1;
     }
-    if (body.kind === 'change' && body.isForced !== true && this.losesVoter(body.change)) {
+    if (body.kind === 'change' && body.isForced === true) this.port.giveUp(body.change.id);
+    else if (body.kind === 'change' && this.losesVoter(body.change)) {
       onResponse(this.port.isStalled() ? { ...busy, reason: 'INVALID_CHANGE' } : busy);
       return -1;
     }

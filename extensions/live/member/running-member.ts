@@ -205,6 +205,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       version,
       isSuspended: () => this.outcomes.suspension !== null,
       awaits: (voter) => this.outcomes.awaits(voter),
+      giveUp: (voter) => this.outcomes.consultation.giveUp(voter),
       isStalled: () => this.outcomes.stall !== null,
       logsSuccess: () => this.end !== null || this.outcomes.expectsFailures,
       whenFinal: (release) => this.outcomes.whenFinal(release),

@@ -3,10 +3,13 @@ import { Consultation } from './consultation.ts';
 
 /** Returns the consultation of the leader 0, which hears nobody. */
 function leaderOf(...others: readonly { id: number; suffrage: string }[]): Consultation {
-  const configuration = { members: [{ id: 0, suffrage: 'voter' }, ...others] };
+  return leaderWith({ members: [{ id: 0, suffrage: 'voter' }, ...others] });
+}
+
+function leaderWith(configuration: { members: readonly object[] }): Consultation {
   return new Consultation({
     version: 0,
-    raft: () => ({ configuration, durable: { term: 2 }, fixed: { self: 0 } }),
+    raft: () => ({ configuration, role: { kind: 'leader' }, durable: { term: 2 }, fixed: { self: 0 } }),
     network: { heard: () => [], notify() {} },
     handOver() {},
   });
@@ -27,4 +30,19 @@ it('it waits for an empty member that has asked to join through another, until t
     return consultation.missing(4);
   });
   expect(missing).toEqual([[1], []]);
+});
+
+it('it keeps waiting for the replacement of a voter that has gone silent, until an operator gives that up', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  const configuration = { members: [0, 1].map((id) => ({ id, suffrage: 'voter' })) };
+  const consultation = leaderWith(configuration);
+  consultation.onBlank(1);
+  configuration.members.pop();
+  for (const time of [9_000, 18_000]) {
+    now.mockReturnValue(time);
+    expect(consultation.missing(4)).toEqual([1]);
+  }
+  consultation.giveUp(1);
+  expect(consultation.missing(4)).toEqual([]);
 });

@@ -41,6 +41,9 @@ export class Consultation {
   /** When each empty member has last asked to join, also through another member. */
   private readonly askedAt = new Map<NodeIndex, number>();
 
+  /** Those of them that were voters then. */
+  private readonly replacements = new Set<NodeIndex>();
+
   constructor(port: ConsultationPort) {
     this.port = port;
     this.peers = new PeerReports((to, notice) => port.network.notify(to, notice));
@@ -48,6 +51,12 @@ export class Consultation {
 
   onBlank(peer: NodeIndex): void {
     this.askedAt.set(peer, performance.now());
+    if (this.voters.includes(peer)) this.replacements.add(peer);
+  }
+
+  /** Stops expecting an empty member, because an operator has removed its name by force. */
+  giveUp(peer: NodeIndex): void {
+    this.askedAt.delete(peer);
   }
 
   request(key: number): void {
@@ -105,15 +114,14 @@ export class Consultation {
 
   /**
    * Returns the peers that have yet to try a batch. They include one that is about to take the place of a lost voter,
-   * because its request to join removes that voter before it need be connected.
+   * because its request to join removes that voter before it need be connected. A leader expects it for as long as it waits.
    */
   missing(key: number): readonly NodeIndex[] {
-    const { configuration, durable, fixed } = this.port.raft();
-    const members = configuration.members
-      .filter(({ suffrage }) => suffrage !== 'learner')
-      .map(({ id }) => id);
+    const { durable, fixed } = this.port.raft();
     const joining = [...this.askedAt].filter(([, at]) => performance.now() - at < JOIN_MS).map(([id]) => id);
-    return [...new Set([...members, ...joining, ...this.port.network.heard()])].filter(
+    if (isLeader(this.port.raft()))
+      for (const peer of joining) if (this.replacements.has(peer)) this.askedAt.set(peer, performance.now());
+    return [...new Set([...this.voters, ...joining, ...this.port.network.heard()])].filter(
       (peer) => peer !== fixed.self && !this.peers.hasTried(peer, key, durable.term),
     );
   }
@@ -125,6 +133,12 @@ export class Consultation {
       .filter((peer) => peer.state !== 'suspended' && (peer.next > next || peer.version > version))
       .toSorted((a, b) => b.version - a.version || b.next - a.next);
     return best?.id;
+  }
+
+  /** The members that have a vote, or are going to get one. */
+  private get voters(): readonly NodeIndex[] {
+    const { members } = this.port.raft().configuration;
+    return members.filter(({ suffrage }) => suffrage !== 'learner').map(({ id }) => id);
   }
 
   /** The connected voters that have reported. */

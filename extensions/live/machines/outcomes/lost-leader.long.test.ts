@@ -76,6 +76,16 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     expect(await members.b.read('all')).toEqual(['new']);
   });
 
+  it('its removal is refused also if it is requested before the others have reached that command', async () => {
+    const cluster = await versionedCluster(kind, false, 2, 1, 1);
+    await cluster.write(Array.from({ length: 300 }, (_, at) => `word ${at}`));
+    await losePowerAt(cluster, 'new');
+    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
+    await expect(cluster.members.b.remove('a')).rejects.toThrow();
+    await cluster.run('a', 2, true);
+    expect(await cluster.members.b.read('all')).toContain('new');
+  });
+
   it('the forced removal of that leader lets a command fail that throws everywhere', async () => {
     const cluster = await versionedCluster(kind, false, 1, 1, 1);
     await losePowerAt(cluster, 'bad');

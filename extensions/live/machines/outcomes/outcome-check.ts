@@ -110,11 +110,12 @@ export class OutcomeCheck {
     return performance.now() - this.failedAt < EXPECTATION_MS;
   }
 
-  /** Returns whether a batch waits for a peer that is not connected, and that may have acknowledged it. */
+  /** Returns whether this leader may yet need a peer to try a batch of an earlier term, which that may have acknowledged. */
   awaits(peer: NodeIndex): boolean {
-    const { waiting } = this;
-    if (waiting?.isReady !== null || this.port.network.heard().includes(peer)) return false;
-    return this.consultation.missing(waiting.key).includes(peer);
+    const { role, replica } = this.port.raft();
+    if (role.kind !== 'leader') return false;
+    if (this.stall === null || this.waiting === null) return replica.applied < role.firstIndex;
+    return this.consultation.missing(this.waiting.key).includes(peer);
   }
 
   start(): void {
