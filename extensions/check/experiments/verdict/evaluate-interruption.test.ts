@@ -31,7 +31,8 @@ interface Case {
 }
 
 const format = (finding: CheckFinding | null): string | null =>
-  finding && `${finding.harm > 0 ? 'major' : 'minor'} ${finding.kind}`;
+  finding &&
+  `${finding.harm > 0 ? 'major' : finding.isDoubtful === true ? 'doubtful' : 'minor'} ${finding.kind}`;
 
 function evaluate({
   once,
@@ -157,6 +158,16 @@ it.each<[string, Case, string[]]>([
       retried: retry(200, [mail(2), moved('to', 5)]),
     },
     ['minor half-done'],
+  ],
+  [
+    'a mail that the successful retry does not send',
+    {
+      once: [mail(1), moved('to', 5)],
+      twice: [mail(1), moved('to', 5)],
+      seen: failed([moved('to', 5)]),
+      retried: retry(200, [moved('to', 5)]),
+    },
+    ['doubtful half-done'],
   ],
   [
     'a crash',

@@ -152,6 +152,9 @@ export function evaluateInterruption(
     (!isFailed || isRetryServed
       ? isOnlyMail || areHarmlessLeftovers(major, after, [done])
       : (isOnlyMail && fault.kind !== 'break-before') || hasOnlySpentToken(subjects.A.request, outcome));
+  const losesMail =
+    isOnlyMail && isRetryServed && !isHealed && major.some(({ kind }) => kind === 'missing rows');
+  const isDoubtful = losesMail || (!isFailed && major.length > 0 && (isOnlyMail || isResent));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
@@ -182,7 +185,7 @@ export function evaluateInterruption(
         id: `half-done ${route}`,
         kind: 'half-done',
         harm,
-        ...(!isFailed && major.length > 0 && (isOnlyMail || isResent) && { isDoubtful: true }),
+        ...(isDoubtful && { isDoubtful }),
         ...middlewareAlias('half-done', reported, isMiddleware),
       },
       [...described.values()],
