@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { Stream } from '../../../primitives/random/stream.ts';
 import { atOnce } from '../../../primitives/values/sliced.ts';
 import { checkLinearizability } from '../check-linearizability.ts';
+import { compareAndSetRegister } from '../models/compare-and-set-register.ts';
 import { operationsOf } from '../operations-of.ts';
 import { withInitialState } from '../spec/sequential-model.ts';
 import {
@@ -39,22 +40,42 @@ it.each([registerGenerator, compareAndSetGenerator, keyValueGenerator].map((make
   },
 );
 
+function withImpossibleRead(operations: number) {
+  const generator = compareAndSetGenerator({ values: 5, keys: 1 });
+  const correct = randomHistory(
+    generator,
+    { ...CORRECT, operations, processes: 5 },
+    randomIntOf('impossible'),
+  );
+  return [
+    ...correct,
+    { kind: 'invoke', process: 'late', input: { kind: 'read', key: 0 } },
+    { kind: 'ok', process: 'late', output: 99 },
+  ];
+}
+
 it.each([500, 2_000])(
   'an impossible read after %i operations with unknown outcomes takes linear steps',
   (operations) => {
-    const generator = compareAndSetGenerator({ values: 5, keys: 1 });
-    const correct = randomHistory(
-      generator,
-      { ...CORRECT, operations, processes: 5 },
-      randomIntOf('impossible'),
-    );
-    const history = [
-      ...correct,
-      { kind: 'invoke', process: 'late', input: { kind: 'read', key: 0 } },
-      { kind: 'ok', process: 'late', output: 99 },
-    ];
-    const { verdict, window } = checkLinearizability(generator.model, history, { steps: 500 * operations });
+    const history = withImpossibleRead(operations);
+    const { verdict, window } = checkLinearizability(compareAndSetRegister, history, {
+      steps: 500 * operations,
+    });
     expect(verdict).toBe('not-linearizable');
     expect(window.culprit.process).toBe('late');
   },
 );
+
+it('a model with a step of its own is never given the wildcard state that it has inherited', () => {
+  const states = new Set();
+  const model = {
+    ...compareAndSetRegister,
+    step: (state, input, output) => (
+      states.add(typeof state),
+      compareAndSetRegister.step(state, input, output)
+    ),
+  };
+  const history = withImpossibleRead(500);
+  expect(checkLinearizability(model, history, { steps: 50_000 }).verdict).toBe('unknown');
+  expect(states).not.toContain('symbol');
+});

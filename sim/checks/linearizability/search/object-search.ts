@@ -1,5 +1,6 @@
 import { missing } from '../../../primitives/values/missing.ts';
 import type { Sliced } from '../../../primitives/values/sliced.ts';
+import { hasExactWildcard } from '../models/exact-wildcard.ts';
 import { withInitialState } from '../spec/sequential-model.ts';
 import type { SequentialModel } from '../spec/sequential-model.ts';
 import { LinearizationSearch } from './linearization-search.ts';
@@ -52,7 +53,7 @@ export class ObjectSearch<State, Input, Output> {
 
   private *hasBadExcerpt(budget: StepBudget): Sliced<boolean> {
     const { history, obstacle } = this;
-    if (this.model.anything === undefined) return false;
+    if (!hasExactWildcard(this.model)) return false;
     const model = withInitialState(this.model, this.model.anything);
     const results = resultPositionsOf(history);
     const end = results[obstacle] ?? missing('result');

@@ -44,8 +44,8 @@ export interface SequentialModel<State, Input, Output> {
    */
   finds?(input: Input, output: Output): State | undefined;
   /**
-   * A wildcard state, in which every operation is possible that is possible in any state, with all that can follow
-   * it. With it, a check can prove a result wrong from the operations just before it, and report only those.
+   * A wildcard state, in which every operation is possible that is possible in any state. With it, a reported window
+   * can start in the middle of the history.
    */
   readonly anything?: State;
 }
