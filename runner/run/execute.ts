@@ -243,7 +243,7 @@ async function writeFailureFiles(
   const { violation } = report.result;
   if (violation === null) throw new Error(`nothing was violated by seed ${execution.seed}`);
   try {
-    const failed = traced ?? (await tracedRun(prepared, execution, report.result));
+    const failed = traced ?? (await tracedRun(prepared, execution, report));
     const explained = failed.timeline.context(violation, failed.nodeStates, failed.analysis);
     const subject = { violation, subsystem: failed.analysis.states?.subsystem, stacks: failed.stacks };
     const context =
@@ -330,7 +330,7 @@ interface TracedRun extends TracedOutcome {
   readonly timeline: FailureTimeline;
 }
 
-/** Executes a run and writes its trace, unless the files of its violation are going to include one. */
+/** Executes a run and writes its trace, which stays even if a violation then turns out not to repeat. */
 async function recordedRun(
   prepared: PreparedRun,
   execution: Execution,
@@ -338,8 +338,6 @@ async function recordedRun(
   const { file, trace, keep } = openTrace(prepared, execution);
   try {
     const outcome = await guarded(execution, () => prepared.record(file.line, execution.yieldNow));
-    const { violation } = outcome.result;
-    if (violation !== null && execution.wantsFiles(violation)) return { ...outcome, files: {} };
     keep();
     return { ...outcome, files: { trace } };
   } finally {
@@ -347,12 +345,9 @@ async function recordedRun(
   }
 }
 
-/** Executes a run and writes its trace. If `before` is given, the result must match it. */
-async function tracedRun(
-  prepared: PreparedRun,
-  execution: Execution,
-  before?: RunResult,
-): Promise<TracedRun> {
+/** Executes a run and writes its trace. If its `first` execution is given, the result must match that. */
+async function tracedRun(prepared: PreparedRun, execution: Execution, first?: RunReport): Promise<TracedRun> {
+  const before = first?.result;
   const { file, trace, keep } = openTrace(prepared, execution);
   try {
     const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
@@ -367,7 +362,8 @@ async function tracedRun(
       await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));
       await expectSameWhenReloaded(execution, before, prepared);
     }
-    keep();
+    if (first?.files.trace === undefined) keep();
+    else file.finish();
     return { ...outcome, files: { trace }, timeline };
   } finally {
     file.abandon();
