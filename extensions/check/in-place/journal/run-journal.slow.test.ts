@@ -197,14 +197,20 @@ describe('a file that is too large for the journal', () => {
     'mv env ../bak; cp test env; fail',
     'cp env bak; cp test env; fail',
     'mv env bak; fail',
+    'cp env bak; printf x | dd of=env seek=20 conv=notrunc; fail',
     'cp env bak; cp test env; node append env',
   ])('ends the runs after: %s', async (steps) => {
     expect(await warningsAfter(steps)).toEqual(['Put back the earlier content of env']);
   });
 
+  it('is named beside a smaller one that is set aside', async () => {
+    expect(await warningsAfter('mv env bak; mv test old; fail')).toHaveLength(2);
+  });
+
   it.each([
     'mv env bak; cp test env; mv bak env; fail',
     'printf + >> env; fail',
+    'printf x | dd of=env seek=20 conv=notrunc; fail',
     'cp test env',
     'node append env; fail',
   ])('lets the check go on after: %s', async (steps) => {

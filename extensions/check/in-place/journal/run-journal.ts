@@ -67,8 +67,11 @@ export class RunJournal {
           ? `Put ${path} back: the test command has moved it there, and its tear-down has not taken effect.`
           : `Put ${copy} back as ${path}: the test command has set that aside, and its tear-down has not taken effect.`,
       );
-      const replaced = files.replacedWithoutCopy(hasSucceeded).map((path) => ({ path }));
-      if (replaced.length > 0 && left.length === 0)
+      const replaced = files
+        .replacedWithoutCopy(() => this.listProject(), hasSucceeded)
+        .filter((path) => !left.some((entry) => entry.path === path))
+        .map((path) => ({ path }));
+      if (replaced.length > 0)
         misplacedFiles.push(
           `Put back the earlier content of ${this.names(replaced)}: it has changed during a run whose tear-down may not have taken effect, and the project is too large for a copy. If a build or a server writes there, pass --allow ./FOLDER.`,
         );

@@ -89,10 +89,11 @@ export class SetAsideFiles {
    * Returns the files without a copy that a step has replaced, and whose tear-down may not have taken effect. Their backup
    * could be anywhere.
    */
-  replacedWithoutCopy(hasSucceeded: boolean): readonly string[] {
+  replacedWithoutCopy(listProject: () => readonly string[], hasSucceeded: boolean): readonly string[] {
     const { journal, layer } = this;
-    return journal.uncopied.replacedAmong((path) =>
-      hasSucceeded ? layer.locate(path) !== path : !layer.isDirect(path),
+    return journal.uncopied.replacedAmong(
+      (path) => (hasSucceeded ? layer.locate(path) !== path : !layer.isDirect(path)),
+      () => listProject().filter((path) => journal.isNew(path)),
     );
   }
 

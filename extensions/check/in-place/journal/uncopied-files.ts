@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, readlinkSync } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { entryAt } from '../../agent/effects/file-layer.ts';
 
 /** A fingerprint covers this many bytes at each end of a file. */
@@ -10,19 +11,35 @@ const END_BYTES = 4096;
  * a step has replaced the file, so that no further run overwrites the backup which that step may have made.
  */
 export class UncopiedFiles {
-  private readonly before = new Map<string, { readonly size: number; readonly fingerprint: string }>();
+  private readonly before = new Map<
+    string,
+    Pick<Stats, 'size' | 'mtimeMs'> & { readonly fingerprint: string }
+  >();
 
   add(path: string): void {
-    const size = entryAt(path)?.size ?? 0;
+    const { size = 0, mtimeMs = 0 } = entryAt(path) ?? {};
     const fingerprint = fingerprintOf(path, size);
-    if (size > 0 && fingerprint !== null) this.before.set(path, { size, fingerprint });
+    if (size > 0 && fingerprint !== null) this.before.set(path, { size, mtimeMs, fingerprint });
   }
 
-  /** Returns the files that have lost their earlier content. One that has only grown, as a log does, still has it. */
-  replacedAmong(isCandidate: (path: string) => boolean): readonly string[] {
-    return [...this.before]
+  /**
+   * Returns the files that have lost their earlier content. One that has only grown, as a log does, still has it. A change
+   * between the ends counts only if one of the `others` is a copy, because a running database server makes such changes.
+   */
+  replacedAmong(isCandidate: (path: string) => boolean, others: () => readonly string[]): readonly string[] {
+    const candidates = [...this.before].filter(([path]) => isCandidate(path));
+    const copies = new Map<number, string[]>(candidates.map(([, { size }]) => [size, []]));
+    if (candidates.length > 0)
+      for (const other of others()) copies.get(entryAt(other)?.size ?? 0)?.push(other);
+    return candidates
       .filter(
-        ([path, { size, fingerprint }]) => isCandidate(path) && fingerprintOf(path, size) !== fingerprint,
+        ([path, { size, mtimeMs, fingerprint }]) =>
+          fingerprintOf(path, size) !== fingerprint ||
+          (size > 2 * END_BYTES &&
+            entryAt(path)?.mtimeMs !== mtimeMs &&
+            copies
+              .get(size)
+              ?.some((other) => other !== path && fingerprintOf(other, size) === fingerprint) === true),
       )
       .map(([path]) => path);
   }
