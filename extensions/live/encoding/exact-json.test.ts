@@ -15,6 +15,11 @@ describe('exact JSON', () => {
     expect(fromExactJson(toExactJson(byNode))).toStrictEqual(byNode);
   });
 
+  it('keeps a key named __proto__ as data', () => {
+    const read = fromExactJson('{"__proto__":{"$length":1,"$items":[]}}');
+    expect(Object.entries(read)).toStrictEqual([['__proto__', [undefined]]]);
+  });
+
   it('rejects a sparse array with an impossible length', () => {
     expect(() => fromExactJson('{"$length":1e9,"$items":[]}')).toThrow(SyntaxError);
     expect(() => fromExactJson('{"$length":1,"$items":[[1,2]]}')).toThrow(SyntaxError);

@@ -28,8 +28,18 @@ export function toExactJson(value: unknown): string {
  * @throws {SyntaxError} if the text is not JSON, or contains an invalid sparse array
  */
 export function fromExactJson(text: string): unknown {
-  if (!text.includes('"$length":')) return JSON.parse(text) as unknown;
-  return JSON.parse(text, (_key, item: unknown) => (isSparse(item) ? expandSparse(item) : item)) as unknown;
+  const value: unknown = JSON.parse(text);
+  // A reviver function would be several times slower, and most heartbeats have a sparse array.
+  return text.includes('"$length":') ? expandAll(value) : value;
+}
+
+/** Replaces the sparse arrays within a parsed value, the innermost first. */
+function expandAll(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(expandAll);
+  const fields = value as Record<string, unknown>;
+  for (const key of Object.keys(fields)) fields[key] = expandAll(fields[key]);
+  return isSparse(value) ? expandSparse(value) : value;
 }
 
 /** Returns whether any array within the value has an undefined element. */
