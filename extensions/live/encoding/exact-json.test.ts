@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromExactJson, toExactJson } from './exact-json.ts';
 
@@ -18,6 +19,24 @@ describe('exact JSON', () => {
   it('keeps a key named __proto__ as data', () => {
     const read = fromExactJson('{"__proto__":{"$length":1,"$items":[]}}');
     expect(Object.entries(read)).toStrictEqual([['__proto__', [undefined]]]);
+  });
+
+  it('reads back any data, also with the fields of a sparse array', () => {
+    const key = fc.constantFrom('$length', '$items', '__proto__', 'a');
+    const { data } = fc.letrec((tie) => ({
+      data: fc.oneof(
+        { maxDepth: 4 },
+        fc.constantFrom(-1, 0, 2, 1e9, null, '"$length":'),
+        fc.array(fc.option(tie('data'), { nil: undefined }), { maxLength: 3 }),
+        fc.array(fc.tuple(key, tie('data')), { maxLength: 4 }).map((fields) => Object.fromEntries(fields)),
+      ),
+    }));
+    fc.assert(
+      fc.property(data, (value) => {
+        expect(fromExactJson(toExactJson(value))).toStrictEqual(value);
+      }),
+      { seed: 1, numRuns: 500 },
+    );
   });
 
   it('rejects a sparse array with an impossible length', () => {

@@ -7,6 +7,12 @@ interface SparseArray {
   readonly $items: readonly (readonly [position: number, item: unknown])[];
 }
 
+/**
+ * The length that marks an escaped object, whose items are its fields. A user's object needs that if it has the
+ * fields of a sparse array.
+ */
+const ESCAPED = -1;
+
 /** The maximum length of a sparse array. It exceeds that of any array indexed by node id. */
 const MAX_LENGTH = 2 ** 16;
 
@@ -16,10 +22,12 @@ const MAX_LENGTH = 2 ** 16;
  */
 export function toExactJson(value: unknown): string {
   // The common case avoids a replacer function, which is many times slower.
-  if (!hasGap(value)) return JSON.stringify(value);
-  return JSON.stringify(value, (_key, item: unknown) =>
-    Array.isArray(item) && item.includes(undefined) ? toSparse(item) : item,
-  );
+  if (!needsReplacer(value)) return JSON.stringify(value);
+  return JSON.stringify(value, (_key, item: unknown) => {
+    if (Array.isArray(item)) return item.includes(undefined) ? toSparse(item) : item;
+    if (!isSparse(item)) return item;
+    return { $length: ESCAPED, $items: Object.entries(item).filter(([, field]) => field !== undefined) };
+  });
 }
 
 /**
@@ -42,12 +50,13 @@ function expandAll(value: unknown): unknown {
   return isSparse(value) ? expandSparse(value) : value;
 }
 
-/** Returns whether any array within the value has an undefined element. */
-function hasGap(value: unknown): boolean {
+/** Returns whether the value contains an array with an undefined element, or an object that may need escaping. */
+function needsReplacer(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  if (Array.isArray(value)) return value.includes(undefined) || value.some(hasGap);
+  if (Array.isArray(value)) return value.includes(undefined) || value.some(needsReplacer);
   // `for…in` avoids allocating an array per object, which matters when a whole log is scanned.
-  for (const key in value) if (hasGap((value as Record<string, unknown>)[key])) return true;
+  for (const key in value)
+    if (key === '$items' || needsReplacer((value as Record<string, unknown>)[key])) return true;
   return false;
 }
 
@@ -63,7 +72,9 @@ function isSparse(item: unknown): item is SparseArray {
   return typeof item === 'object' && item !== null && '$length' in item && '$items' in item;
 }
 
-function expandSparse({ $length: length, $items: items }: SparseArray): readonly unknown[] {
+function expandSparse({ $length: length, $items: items }: SparseArray): unknown {
+  if (length === ESCAPED && Array.isArray(items) && items.every((item) => Array.isArray(item)))
+    return Object.fromEntries(items as SparseArray['$items']);
   const isLength = Number.isInteger(length) && length >= 0 && length <= MAX_LENGTH;
   if (!isLength || !Array.isArray(items)) throw new SyntaxError('an array by node has no valid length');
   const array = new Array<unknown>(length).fill(undefined);

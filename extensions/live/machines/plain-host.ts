@@ -204,5 +204,6 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
 }
 
 function isPartsReference(state: unknown): state is PartsReference {
-  return typeof state === 'object' && state !== null && '$lockstepParts' in state;
+  if (typeof state !== 'object' || state === null || !('$lockstepParts' in state)) return false;
+  return 'bytes' in state && typeof state.bytes === 'number' && Object.keys(state).length === 2;
 }

@@ -108,6 +108,21 @@ describe('the members of a cluster', () => {
     expect(await again?.read('sum')).toBe(20);
   });
 
+  it("keep data whose keys are those of Lockstep's own encodings, also through a restart", async () => {
+    const initial = { $lockstepPosition: 1, $lockstepParts: 'x' };
+    const machine = {
+      initial,
+      apply: (state: object, fields: object) => ({ state: { ...state, ...fields }, result: null }),
+      query: (state: object) => state,
+    };
+    const fields = { $length: 1e9, $items: [], nested: { $length: 1, $items: [] } };
+    const [a] = await Promise.all(NAMES.map((name) => start(name, { machine })));
+    await a.propose(fields);
+    await Promise.all(NAMES.map(stop));
+    const restarted = await Promise.all(NAMES.map((name) => start(name, { machine })));
+    for (const member of restarted) expect(await member.read('sum')).toEqual({ ...initial, ...fields });
+  });
+
   it('can be removed, after which they no longer count for the quorum and cannot restart', async () => {
     const [a, b, c] = await Promise.all(NAMES.map((name) => start(name)));
     if (a === undefined || b === undefined || c === undefined) throw new Error('there are three');

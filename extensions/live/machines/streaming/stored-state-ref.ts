@@ -17,9 +17,13 @@ export interface StoredStateRef {
 /** The name of the folder for a streaming machine's files, within a member's data directory. */
 export const MACHINE_FOLDER = 'machine';
 
-/** Returns whether the machine state in Raft is a reference to a streaming machine's stored state. */
+/**
+ * Returns whether the machine state in Raft is a reference to a streaming machine's stored state. The clients of a
+ * plain machine may choose the keys of its state, so one key is no proof.
+ */
 export function isStoredStateRef(state: unknown): state is StoredStateRef {
-  return typeof state === 'object' && state !== null && '$lockstepPosition' in state;
+  if (typeof state !== 'object' || state === null || !('$lockstepPosition' in state)) return false;
+  return typeof state.$lockstepPosition === 'number' && 'copy' in state && Object.keys(state).length === 2;
 }
 
 /** Returns a random, unique id for a state copy or a snapshot. */
