@@ -126,7 +126,9 @@ export function preparedRun<T extends ProcessTypes>(
     runBranch: (branch, violation, yieldNow) =>
       guarded(async () => {
         const spec = run.spec();
-        const world = createWorld(spec);
+        // The other properties take half of the time. One of them may have prolonged the run, though.
+        const isInSpan = violation.atMicros <= spec.span.chaos + spec.span.recovery;
+        const world = createWorld(isInSpan ? { ...spec, properties: [violation.property] } : spec);
         await inSlices(new BranchedRun(world, branch), yieldNow);
         const found = world.result().violation;
         return found !== null && kindOfFailure(found, spec) === kindOfFailure(violation, spec);

@@ -47,7 +47,7 @@ it('names the fault that decided a failure, and shows it on a page', async () =>
 it('gives a range of events if time runs out', async () => {
   expect(await failed()).toBe(1);
   sandbox.tickMs = 100;
-  expect(await run('why', TRACE, '--for', '10s')).toBe(0);
+  expect(await run('why', TRACE, '--for', '5s')).toBe(0);
   expect(sandbox.stdout).toMatch(
     /^DECIDED {2}events [\d,]+ to [\d,]+ of .*lock, seed 4\n {2}event .*\n {2}before {5}violated in /,
   );

@@ -29,7 +29,7 @@ it.each([1, 2, 57, 999, 1_000])(
 );
 
 it('the search for the decisive event reports a range of candidates if it is stopped early', () => {
-  const [before, after] = searched(1_000, (n) => (n < 57 ? 0 : 1), 100).rise;
+  const [before, after] = searched(1_000, (n) => (n < 57 ? 0 : 1), 50).rise;
   expect(before.after).toBeLessThan(57);
   expect(after.after).toBeGreaterThanOrEqual(57);
   expect(after.after - before.after).toBeGreaterThan(1);
@@ -41,17 +41,21 @@ it('the search reports no decisive event if every continuation of the run fails'
   expect(search.curve).toEqual([{ after: 0, runs: 30, failed: 30 }]);
 });
 
-it('spends 30 runs on each bisection, and 100 on each side of the decisive event', () => {
+it('spends few runs on a clear bisection, and on a rate of 0 or 100 %', () => {
   const search = searched(8, (after) => Number(after >= 3));
   expect(search.curve.map(({ after, runs, failed }) => `${after}: ${failed}/${runs}`)).toEqual([
     '0: 0/30',
-    '2: 0/100',
-    '3: 100/100',
-    '4: 30/30',
+    '2: 0/26',
+    '3: 26/26',
+    '4: 4/4',
   ]);
   expect(() => search.tell(true)).toThrow('already complete');
-  expect(searched(2, () => 0).curve.map(({ runs }) => runs)).toEqual([30, 100]);
   expect(searched(8, () => 1, 29)).toMatchObject({ isCertain: false, runsAfterNext: 29 });
+});
+
+it('spends 100 runs on a reported rate of 50 %', () => {
+  let runs = 0;
+  expect(searched(1, () => (runs += 1) % 2).curve).toEqual([{ after: 0, runs: 100, failed: 50 }]);
 });
 
 it.each([
@@ -59,9 +63,8 @@ it.each([
   [[26], 4],
   [[15, 23], 2],
   [[15, 22], 6],
-  [[0, 15], 2],
 ])('after %j failures in 30 runs each, continues at %s', (counts, next) => {
   const search = new DecisiveEventSearch(8);
-  for (const failed of counts) for (let run = 0; run < 30; run += 1) search.tell(run < failed);
+  for (const failed of counts) for (let run = 0; run < 30; run += 1) search.tell((run * 7) % 30 < failed);
   expect(search.next).toBe(next);
 });

@@ -12,16 +12,25 @@ export interface FailureShare {
 }
 
 /**
- * The number of continuations (reruns that branch off a failing run with other random draws) for each
+ * The maximum number of continuations (reruns that branch off a failing run with other random draws) for each
  * bisection step. It is enough to distinguish a failure rate of 20 % from one of 60 %.
  */
 const RUNS_TO_COMPARE = 30;
 
 /**
- * The number of continuations (reruns that branch off the failing run) that start just before, and just
- * after, the event that made the failure likely. The report quotes their failure rates.
+ * A bisection step ends early once its results are this many times as likely with the failure rate at one end of the
+ * range as with that at the other. This is Wald's sequential probability ratio test.
  */
-const RUNS_TO_REPORT = 100;
+const LIKELIHOOD_RATIO = 10_000;
+
+/**
+ * The maximum variance of the two failure rates that the report quotes, just before and just after the event that
+ * made the failure likely. It takes 100 continuations at a rate of 50 %, and fewer near 0 and 100 %.
+ */
+const REPORTED_VARIANCE = 0.25 / 100;
+
+/** The highest failure rate that a bisection step assumes. Continuations can pass until just before the violation. */
+const MAX_RATE = 0.75;
 
 /** If continuations from the very start fail at least at this rate, the run has no decisive event. */
 const CERTAIN_FAILURE_RATE = 0.9;
@@ -51,8 +60,8 @@ export class DecisiveEventSearch {
     const { low, high, last } = this;
     if (this.countsAfter(0).runs < RUNS_TO_COMPARE) return 0;
     if (this.isCertain) return null;
-    if (high - low > 1) return Math.floor((low + high) / 2);
-    return [low, high].find((n) => n < last && this.countsAfter(n).runs < RUNS_TO_REPORT) ?? null;
+    if (high - low > 1) return this.unmeasured ?? null;
+    return [low, high].find((n) => n < last && !isPrecise(this.countsAfter(n))) ?? null;
   }
 
   /**
@@ -64,10 +73,7 @@ export class DecisiveEventSearch {
     if (at === null) throw new Error('the search is already complete');
     const { runs, failed: before } = this.countsAfter(at);
     this.shares.set(at, { after: at, runs: runs + 1, failed: before + (failed ? 1 : 0) });
-    if (at <= this.low || at >= this.high || runs + 1 < RUNS_TO_COMPARE) return;
-    const middle = (this.failureRateAfter(this.low) + this.failureRateAfter(this.high)) / 2;
-    if (this.failureRateAfter(at) >= middle) this.high = at;
-    else this.low = at;
+    if (this.high - this.low > 1) this.bisectIfDecided();
   }
 
   /**
@@ -98,6 +104,28 @@ export class DecisiveEventSearch {
     return [...this.shares.values()].sort((a, b) => a.after - b.after);
   }
 
+  private get middle(): number {
+    return Math.floor((this.low + this.high) / 2);
+  }
+
+  /** The first branch point of the current bisection step that has not had all its continuations, if any. */
+  private get unmeasured(): number | undefined {
+    const { middle, low, high, last } = this;
+    return [middle, low, high].find((n) => n < last && this.countsAfter(n).runs < RUNS_TO_COMPARE);
+  }
+
+  private bisectIfDecided(): void {
+    const { middle } = this;
+    const [low, high] = this.rise;
+    const counts = this.countsAfter(middle);
+    const highRate = high.after === this.last ? MAX_RATE : estimate(high);
+    const ratio = likelihood(counts, highRate) / likelihood(counts, estimate(low));
+    if (this.unmeasured !== undefined && Math.max(ratio, 1 / ratio) < LIKELIHOOD_RATIO) return;
+    const mean = (this.failureRateAfter(this.low) + this.failureRateAfter(this.high)) / 2;
+    if (this.failureRateAfter(middle) >= mean) this.high = middle;
+    else this.low = middle;
+  }
+
   private countsAfter(after: number): FailureShare {
     return this.shares.get(after) ?? { after, runs: 0, failed: 0 };
   }
@@ -106,4 +134,21 @@ export class DecisiveEventSearch {
     const { runs, failed } = this.countsAfter(after);
     return after === this.last ? 1 : failed / runs;
   }
+}
+
+/** Estimates a failure rate as Agresti and Coull do, so that a few equal results are not taken for a certainty. */
+function estimate({ runs, failed }: FailureShare): number {
+  return (failed + 2) / (runs + 4);
+}
+
+function isPrecise(share: FailureShare): boolean {
+  const rate = estimate(share);
+  return (rate * (1 - rate)) / share.runs <= REPORTED_VARIANCE;
+}
+
+/** Returns the probability of a sequence of results at a failure rate. */
+function likelihood({ runs, failed }: FailureShare, rate: number): number {
+  let product = 1;
+  for (let run = 0; run < runs; run += 1) product *= run < failed ? rate : 1 - rate;
+  return product;
 }
