@@ -13,7 +13,18 @@ const replicas = (host: string, at: string): string => `
   duration: '5s', properties: [lockstep.converges({ read: { url: '${host}/' }, ${at} })]`;
 const api = (required: readonly string[]) => ({
   openapi: '3.0.0',
-  paths: { '/': { get: { parameters: required.map((name) => ({ name, in: 'query', required: true })) } } },
+  paths: {
+    '/': {
+      get: {
+        parameters: required.map((name) => ({
+          name,
+          in: 'query',
+          required: true,
+          schema: { type: 'integer' },
+        })),
+      },
+    },
+  },
 });
 const MARIADB = "db: lockstep.mariadb({ database: 'shop', schema: './schema.sql' })";
 

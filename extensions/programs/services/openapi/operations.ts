@@ -83,7 +83,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
       (parameter) => parameter.dereference(),
     );
     const route: Route<OpenApiState> = (request) => {
-      const mismatch = requestMismatch(request, parameters, operation.at('requestBody').dereference());
+      const mismatch = requestMismatch(request, parameters, operation.at('requestBody'));
       if (mismatch !== undefined && isRunning()) doubtRequest(name, mismatch);
       if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });

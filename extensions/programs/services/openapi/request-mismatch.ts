@@ -1,3 +1,4 @@
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ServiceRequest } from '../routes.ts';
 import type { DescriptionNode } from './description.ts';
 import { isRecord } from './example.ts';
@@ -5,12 +6,13 @@ import { isRecord } from './example.ts';
 /** OpenAPI ignores parameters that describe these headers. */
 const IGNORED_HEADERS = new Set(['accept', 'content-type', 'authorization']);
 
-/** Limits the nesting of schemas, because one may contain itself without describing a part of the value. */
-const MAX_DEPTH = 32;
+/** A query has no key for an empty array, and an object is sent as its fields. */
+const SCALAR_TYPES = new Set(['string', 'number', 'integer', 'boolean']);
 
 /**
  * Returns a clause that says how a request contradicts its operation, or undefined. It checks the required parameters,
- * and the required fields, types, enumerations and bounds of a JSON body.
+ * and the required fields, types, enumerations and bounds of a JSON body. It claims nothing about alternatives, such as
+ * those of `oneOf`, or about a value whose schema cannot be read completely.
  */
 export function requestMismatch(
   { query, headers, body, bytes }: Pick<ServiceRequest, 'query' | 'headers' | 'body' | 'bytes'>,
@@ -27,48 +29,40 @@ export function requestMismatch(
     const header = name.toLowerCase();
     if (place === 'header' && !IGNORED_HEADERS.has(header) && headers[header] === undefined)
       return `it lacks the header ${name}`;
-    // An object is sent as its fields, and a list may have brackets after its name.
-    const isObject = parameter.at('schema').dereference().at('type').value === 'object';
-    if (
-      place === 'query' &&
-      !isObject &&
-      !Object.keys(query).some((key) => key.split('[')[0] === name.split('[')[0])
-    )
+    if (place !== 'query' || Object.hasOwn(query, name)) continue;
+    if (conjunction([parameter.at('schema')]).some((each) => SCALAR_TYPES.has(String(each.at('type').value))))
       return `it lacks the parameter ${name}`;
   }
-  if (bytes.length === 0) return requestBody.at('required').value === true ? 'it lacks a body' : undefined;
-  const [type = ''] = (headers['content-type'] ?? '').split(';');
-  if (!type.includes('json')) return undefined;
-  return valueMismatch(body, requestBody.at('content').at(type.trim()).at('schema'), 'body', 0);
+  const described = unlessUnreadable(() => [requestBody.dereference()])[0];
+  if (described === undefined) return undefined;
+  if (bytes.length === 0) return described.at('required').value === true ? 'it lacks a body' : undefined;
+  const [type = ''] = (headers['content-type'] ?? '').split(/\s*;/);
+  if (!/[/+]json$/.test(type) || headers['content-encoding'] !== undefined) return undefined;
+  return valueMismatch(body, [described.at('content').at(type).at('schema')], 'body');
 }
 
-function valueMismatch(
-  value: unknown,
-  schema: DescriptionNode,
-  path: string,
-  depth: number,
-): string | undefined {
+/** Visits each part of the value once, with all the schemas that it must match. */
+function valueMismatch(value: unknown, given: readonly DescriptionNode[], path: string): string | undefined {
+  const schemas = conjunction(given);
   // Many files do not say which values may be null.
-  if (value === null || depth > MAX_DEPTH) return undefined;
-  const check = (part: unknown, against: DescriptionNode, at = path): string | undefined =>
-    valueMismatch(part, against, at, depth + 1);
-  const found = schema.schemaLayers().flatMap((layer) => {
-    const alternatives = ['oneOf', 'anyOf'].map((key) =>
-      listIn(layer, key).map((each) => check(value, each)),
-    );
-    return [
-      ownMismatch(value, layer, path),
-      ...listIn(layer, 'allOf').map((each) => check(value, each)),
-      ...alternatives.map((all) => (all.includes(undefined) ? undefined : all[0])),
-      ...(Array.isArray(value)
-        ? value.map((item, at) => check(item, layer.at('items'), `${path}[${at}]`))
-        : []),
-      ...Object.entries(isRecord(value) ? value : {})
-        .filter(([name]) => !layer.at('properties').at(name).isAbsent)
-        .map(([name, field]) => check(field, layer.at('properties').at(name), `${path}.${name}`)),
-    ];
-  });
-  return found.find((each) => each !== undefined);
+  if (value === null || schemas.length === 0) return undefined;
+  const isFound = (each: string | undefined): boolean => each !== undefined;
+  const own = schemas.map((schema) => ownMismatch(value, schema, path)).find(isFound);
+  if (own !== undefined) return own;
+  if (Array.isArray(value)) {
+    const itemAt = (at: number) =>
+      schemas.map((schema) => listIn(schema, 'prefixItems')[at] ?? schema.at('items'));
+    return value.map((item, at) => valueMismatch(item, itemAt(at), `${path}[${at}]`)).find(isFound);
+  }
+  if (!isRecord(value)) return undefined;
+  const field = (name: string) => schemas.map((schema) => schema.at('properties').at(name));
+  const missing = schemas
+    .flatMap((schema) => listIn(schema, 'required').map((each) => String(each.value)))
+    .find((name) => !Object.hasOwn(value, name) && !mayBeReadOnly(field(name)));
+  if (missing !== undefined) return `it lacks ${path}.${missing}`;
+  return Object.entries(value)
+    .map(([name, part]) => valueMismatch(part, field(name), `${path}.${name}`))
+    .find(isFound);
 }
 
 /** Checks the keywords that contain no other schema. */
@@ -78,7 +72,7 @@ function ownMismatch(value: unknown, schema: DescriptionNode, path: string): str
   if (types.length > 0 && !types.some((type) => own.includes(type)))
     return `${path} is no ${types.join(' or ')}`;
   const allowed = listIn(schema, 'enum').map((each) => JSON.stringify(each.value));
-  if (allowed.length > 0 && !allowed.includes(JSON.stringify(value)))
+  if (allowed.length > 0 && typeof value !== 'object' && !allowed.includes(JSON.stringify(value)))
     return `${path} is none of ${allowed.join(', ')}`;
   const [suffix, size] =
     typeof value === 'number'
@@ -88,18 +82,39 @@ function ownMismatch(value: unknown, schema: DescriptionNode, path: string): str
         : ['Items', Array.isArray(value) ? value.length : NaN];
   if (size < Number(schema.at(`min${suffix}`).value ?? NaN)) return `${path} is below its min${suffix}`;
   if (size > Number(schema.at(`max${suffix}`).value ?? NaN)) return `${path} is above its max${suffix}`;
-  if (!isRecord(value)) return undefined;
-  // The server sets a read-only field.
-  const isReadOnly = (name: string): boolean =>
-    schema
-      .at('properties')
-      .at(name)
-      .referenceChain()
-      .some((each) => each.at('readOnly').value === true);
-  const missing = listIn(schema, 'required')
-    .map((each) => String(each.value))
-    .find((name) => !Object.hasOwn(value, name) && !isReadOnly(name));
-  return missing === undefined ? undefined : `it lacks ${path}.${missing}`;
+  return undefined;
+}
+
+/** The server sets a read-only field. Files often put that keyword beside a `$ref`, where OpenAPI 3.0 would ignore it. */
+function mayBeReadOnly(given: readonly DescriptionNode[]): boolean {
+  const schemas = conjunction(given);
+  const isUnreadable = schemas.length === 0 && given.some(({ value }) => isRecord(value));
+  return isUnreadable || [...given, ...schemas].some((each) => each.at('readOnly').value === true);
+}
+
+/** Returns the given schemas, and those that they include by `$ref` and `allOf`, each once; none if one is unreadable. */
+function conjunction(given: readonly DescriptionNode[]): readonly DescriptionNode[] {
+  return unlessUnreadable(() => {
+    const found = new Map<unknown, DescriptionNode>();
+    const pending = [...given];
+    for (const next of pending)
+      for (const layer of next.schemaLayers()) {
+        if (!isRecord(layer.value) || found.has(layer.value)) continue;
+        found.set(layer.value, layer);
+        pending.push(...listIn(layer, 'allOf'));
+      }
+    return [...found.values()];
+  });
+}
+
+/** A mock can respond without the schemas of requests, so a remote or broken reference in one is no error. */
+function unlessUnreadable(read: () => readonly DescriptionNode[]): readonly DescriptionNode[] {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ProgramError) return [];
+    throw error;
+  }
 }
 
 /** Returns the items of a keyword. Files often have a wrong form, such as `required: true`, which counts as empty. */
