@@ -22,6 +22,7 @@ import { isServiceFault } from '../services/service-faults.ts';
 import { Contacts } from './contacts.ts';
 import { ANSWERS_IN_THE_END, isServed } from './responses.ts';
 import { RecoveryWait } from './recovery/recovery-wait.ts';
+import { runsUserCode } from './running-nodes.ts';
 import { ExitJudge } from './exit-judge.ts';
 
 /** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
@@ -261,8 +262,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
 
   private recordStart(node: NodeIndex): void {
     const current = programOf(this.view.state(node));
-    // Lockstep's own servers and clients have neither modules nor goroutines.
-    if (current === undefined || (current.loader === null && current.goroutines === null)) return;
+    if (current === undefined || !runsUserCode(current)) return;
     if (this.nodes.has(node)) this.report.exercise(PROGRAMS_RESTART);
     else this.report.nothingToCheck?.(PROGRAMS_RESTART);
     const before = this.nodes.get(node) ?? {

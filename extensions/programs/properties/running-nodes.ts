@@ -26,6 +26,16 @@ export function runningPrograms(view: WorldView<ProcessTypes>): readonly Running
     .filter(({ hasTerminated }) => !hasTerminated);
 }
 
+/** Lockstep's own servers and clients have neither modules nor goroutines. */
+export function runsUserCode({ loader, goroutines }: RunningProgram): boolean {
+  return loader !== null || goroutines !== null;
+}
+
+/** Whether a node is an `httpClient()`. */
+export function isHttpClient(program: RunningProgram | undefined): boolean {
+  return program?.invocation.file === '/client.js' && !runsUserCode(program);
+}
+
 /** Returns the open sessions of all databases. */
 export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSession[] {
   return runningPrograms(view).flatMap((server) => {

@@ -1,10 +1,11 @@
 import type { Monitor, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import { programOf } from '../../runtime/program-states.ts';
+import { runsUserCode } from '../running-nodes.ts';
 
 /**
  * Leaves a property undecided whose clients all read from the node `host`, unless that passes their reads on to several
- * instances of one server. The property otherwise compares one server with itself.
+ * of the user's programs. The property otherwise compares one server with itself.
  */
 export function singleServer(
   view: WorldView<ProcessTypes>,
@@ -12,19 +13,34 @@ export function singleServer(
   property: string,
   host: string,
 ): Monitor<ProcessTypes> {
-  const callees = new Set<NodeIndex>();
-  const fileOf = (node: NodeIndex): string | undefined => programOf(view.state(node))?.invocation.file;
+  /** The file of each node that has run the user's code. A node may be down at the end. */
+  const files = new Map<NodeIndex, string>();
+  const balancers = new Set<NodeIndex>();
+  const callees = new Map<NodeIndex, Set<NodeIndex>>();
   return {
+    onStep(node, before) {
+      const program = before === undefined ? programOf(view.state(node)) : undefined;
+      if (program === undefined) return;
+      if (runsUserCode(program)) files.set(node, program.invocation.file);
+      else if (program.invocation.file === '/haproxy') balancers.add(node);
+    },
     onSend(from, to, payload) {
-      if (isSegment(payload) && payload.kind === 'syn' && view.name(from) === host) callees.add(to);
+      if (isSegment(payload) && payload.kind === 'syn')
+        callees.set(from, (callees.get(from) ?? new Set<NodeIndex>()).add(to));
     },
     onEnd() {
       const server = Array.from({ length: view.nodeCount }, (_, node) => view.name(node)).indexOf(host);
       if (server < 0) return;
-      const files = [...callees].map(fileOf).filter((file) => file !== fileOf(server));
+      const reached = new Set(callees.get(server));
+      for (const node of reached)
+        if (balancers.has(node)) for (const next of callees.get(node) ?? []) reached.add(next);
+      // Another instance of the server is its peer, which gets its writes and not its reads.
+      const own = files.get(server);
+      const behind = [...reached].flatMap((node) => files.get(node) ?? []).filter((file) => file !== own);
+      const hasPeer = [...files.values()].filter((file) => file === own).length > 1;
       report.obligation?.({
         id: `the replicas of ${property}`,
-        isMet: new Set(files).size < files.length,
+        isMet: hasPeer ? new Set(behind).size < behind.length : behind.length > 1,
         reason: `because all reads go to ${host}, so that no other replica is compared with it`,
         remedy: "Write the URLs as paths, such as '/items/{key}', and name the replicas with `at`.",
         property,
