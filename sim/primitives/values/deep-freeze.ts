@@ -4,24 +4,24 @@ import { isMap, isSet } from './any-realm.ts';
  * Deeply freezes values, so that writing to them throws. Objects that it has already frozen are skipped, so a
  * state that shares most of its structure with the previous one is cheap.
  *
- * Maps, Sets and dates are made immutable too. Typed arrays and buffers cannot be frozen, so `expectSameBytes` compares
+ * Maps, Sets and dates are made immutable too. Typed arrays and buffers cannot be frozen, so `compareBytes` compares
  * them afterwards. Value objects with `equals` and `hashCode`, such as those of Immutable.js, are skipped: they are immutable, but may cache
  * computed results.
  */
 export class DeepFreeze {
   private readonly frozen = new WeakSet<object>();
-  /** A copy of the bytes of each typed array, from when it was frozen. */
-  private readonly bytes = new WeakMap<ArrayBufferView, Uint8Array>();
+  /** A copy of the bytes of each typed array, from when it was frozen, and its owner at that time. */
+  private readonly copies = new WeakMap<object, { readonly bytes: Uint8Array; readonly owner: string }>();
   private hasViews = false;
 
-  of<V>(value: V): V {
+  of<V>(value: V, owner = ''): V {
     if (!isObject(value) || this.frozen.has(value)) return value;
     const pending: object[] = [value];
     for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
       if (this.frozen.has(next)) continue;
       this.frozen.add(next);
       if (ArrayBuffer.isView(next)) {
-        this.bytes.set(next, bytesOf(next).slice());
+        this.copies.set(next, { bytes: bytesOf(next).slice(), owner });
         this.hasViews = true;
       }
       if (ArrayBuffer.isView(next) || isValueObject(next)) continue;
@@ -34,33 +34,44 @@ export class DeepFreeze {
     return value;
   }
 
-  /** @throws {TypeError} if a typed array in a frozen value has changed */
-  expectSameBytes(value: unknown): void {
-    if (!this.hasViews) return;
-    for (const view of this.viewsIn(value)) {
-      const [before, now] = [this.bytes.get(view), bytesOf(view)];
-      if (before?.some((byte, at) => byte !== now[at]) === true)
-        throw new TypeError('Cannot change a typed array that is in use');
-    }
-  }
-
-  private viewsIn(value: unknown): readonly ArrayBufferView[] {
-    if (!isObject(value)) return [];
-    const found: ArrayBufferView[] = [];
-    const parts = new Set([value]);
+  /** Compares the typed arrays in a frozen value with their copies. */
+  compareBytes(value: object): ByteComparison {
+    const parts = new Set(this.hasViews ? [value] : []);
+    let bytes = 0;
     for (const next of parts) {
-      if (ArrayBuffer.isView(next)) found.push(next);
-      else if (!isValueObject(next)) for (const part of partsOf(next)) if (isObject(part)) parts.add(part);
+      const copy = this.copies.get(next);
+      if (copy !== undefined) {
+        bytes += copy.bytes.length;
+        if (!isSame(copy.bytes, bytesOf(next as ArrayBufferView)))
+          return { changedFrom: copy.owner, cost: 0 };
+      } else if (!ArrayBuffer.isView(next) && !isValueObject(next))
+        for (const part of partsOf(next)) if (isObject(part)) parts.add(part);
     }
-    return found;
+    return { changedFrom: null, cost: parts.size + bytes / BYTES_PER_OBJECT };
   }
+}
+
+/** The result of {@link DeepFreeze.compareBytes}. */
+export interface ByteComparison {
+  /** The first owner of a typed array that has changed, or null if none has. */
+  readonly changedFrom: string | null;
+  /** The work that the comparison has taken, in objects. */
+  readonly cost: number;
+}
+
+/** Comparing this many bytes takes about as long as visiting one object. */
+const BYTES_PER_OBJECT = 128;
+
+function isSame(before: Uint8Array, now: Uint8Array): boolean {
+  for (let at = 0; at < before.length; at += 1) if (before[at] !== now[at]) return false;
+  return true;
 }
 
 /** Whether an error was caused by a write to a frozen value. */
 export function isFrozenWrite(error: unknown): error is TypeError {
   return (
     error instanceof TypeError &&
-    /^Cannot (assign to read only|add|delete|define|redefine) property|^Cannot change a (Map|Set|Date|typed array)/.test(
+    /^Cannot (assign to read only|add|delete|define|redefine) property|^Cannot change a (Map|Set|Date)/.test(
       error.message,
     )
   );

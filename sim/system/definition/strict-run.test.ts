@@ -17,10 +17,15 @@ it('rejects the first impure call of a process, even if the step then throws', (
     );
 });
 
-it.each<[string, () => object, (value: never) => unknown]>([
-  ['typed array', () => new Uint8Array(2), (value: Uint8Array) => value.fill(1)],
-  ['Date', () => new Date(0), (value: Date) => value.setUTCHours(1)],
-])('rejects a change of a %s in the state', (name, create, change) => {
+it.each<[string, () => object, (value: never) => unknown, string]>([
+  [
+    'typed array',
+    () => new Uint8Array(2),
+    (value: Uint8Array) => value.fill(1),
+    'A typed array from a was changed',
+  ],
+  ['Date', () => new Date(0), (value: Date) => value.setUTCHours(1), 'Cannot change a Date'],
+])('rejects a change of a %s in the state', (_name, create, change, message) => {
   const spec = specOf({ members: ['a'] });
   const process = {
     timers: ['tick'],
@@ -31,5 +36,55 @@ it.each<[string, () => object, (value: never) => unknown]>([
     step: (state: { held: never[] }) => (change(state.held[0]), { held: [] }),
   };
   const system = { ...spec.system, nodes: spec.system.nodes.map((node) => ({ ...node, process })) };
-  expect(() => run(strictly({ ...spec, system }))).toThrow(`Cannot change a ${name} that is in use`);
+  expect(() => run(strictly({ ...spec, system }))).toThrow(message);
+});
+
+function runOn(members: readonly string[], process: object): void {
+  const spec = specOf({ members });
+  const nodes = spec.system.nodes.map((node) => ({ ...node, process }));
+  run(strictly({ ...spec, system: { ...spec.system, nodes } } as typeof spec));
+}
+
+it('names the sender of a typed array that has changed on its way', () => {
+  const start = (
+    self: number,
+    _disk: unknown,
+    _incarnation: number,
+    _now: number,
+    out: Outbox<ProcessTypes>,
+  ) => {
+    const bytes = new Uint8Array(2);
+    if (self === 0) out.send(1, { word: 'ping', n: 0, bytes });
+    bytes.fill(1);
+    return {};
+  };
+  expect(() => runOn(['a', 'b'], { timers: [], start, step: () => ({}) })).toThrow(
+    'A typed array from a was changed in place, by that node or by a receiver, no later than when b receives',
+  );
+});
+
+it('reads a growing state with typed arrays a few times for each step, and still finds a change', () => {
+  let reads = 0;
+  const entry = () => {
+    const bytes = new Uint8Array(1);
+    return {
+      get bytes() {
+        reads += 1;
+        return bytes;
+      },
+    };
+  };
+  type Log = readonly ReturnType<typeof entry>[];
+  const tick = (log: Log, out: Outbox<ProcessTypes>): Log => {
+    out.setTimer(0, 1, 1);
+    if (log.length === 1000) log[0].bytes.fill(1);
+    return [...log, entry()];
+  };
+  const process = {
+    timers: ['tick'],
+    start: (...values: unknown[]) => tick([], values.at(-1) as never),
+    step: (log: Log, _input: unknown, _now: number, out: Outbox<ProcessTypes>) => tick(log, out),
+  };
+  expect(() => runOn(['a'], process)).toThrow('A typed array from a');
+  expect(reads).toBeLessThan(50 * 1000);
 });

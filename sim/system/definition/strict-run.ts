@@ -51,6 +51,9 @@ export function strictly<T extends ProcessTypes>(
   return { ...spec, system: { ...system, nodes } };
 }
 
+/** The mean cost of comparing typed arrays in a step. A larger state is compared less often, which keeps a run linear. */
+const COMPARED_PER_STEP = 64;
+
 interface PurityContext {
   /** The name of the process's node. */
   readonly node: string;
@@ -64,6 +67,14 @@ function strictProcess<T extends ProcessTypes>(
   process: Process<T>,
   { node, names, freeze, observe }: PurityContext,
 ): NamedProcess<T> {
+  const frozen = <V>(value: V): V => freeze.of(value, node);
+  let stepsToSkip = 0;
+  const checkBytes = (values: object, when: () => string): void => {
+    if ((stepsToSkip -= 1) >= 0) return;
+    const { changedFrom, cost } = freeze.compareBytes(values);
+    if (changedFrom !== null) throw changedBytesError(changedFrom, `${node} ${when()}`);
+    stepsToSkip = Math.floor(cost / COMPARED_PER_STEP);
+  };
   /** Runs a step with the purity checks. `when` describes the event for error messages, and `given` has its arguments. */
   const runChecked = (when: () => string, given: unknown, step: () => T['State']): T['State'] => {
     const found: { call: ImpureCall | null } = { call: null };
@@ -71,8 +82,8 @@ function strictProcess<T extends ProcessTypes>(
       const state = observe(step, (call) => {
         found.call ??= call;
       });
-      freeze.expectSameBytes([given, state]);
-      if (found.call === null) return freeze.of(state);
+      checkBytes([given, state], when);
+      if (found.call === null) return frozen(state);
     } catch (error) {
       if (isFrozenWrite(error)) throw mutationError(node, when(), error);
       if (found.call === null) throw error;
@@ -85,13 +96,13 @@ function strictProcess<T extends ProcessTypes>(
       runChecked(
         () => 'starts',
         disk,
-        () => process.start(self, freeze.of(disk), incarnation, now, new FreezingOutbox(out, freeze)),
+        () => process.start(self, frozen(disk), incarnation, now, new FreezingOutbox(out, frozen)),
       ),
     step: (state, input, now, out) =>
       runChecked(
         () => describeInput(input, process.timers, names),
         [state, input],
-        () => process.step(state, freeze.of(input), now, new FreezingOutbox(out, freeze)),
+        () => process.step(state, frozen(input), now, new FreezingOutbox(out, frozen)),
       ),
   };
 }
@@ -99,6 +110,12 @@ function strictProcess<T extends ProcessTypes>(
 function mutationError(node: string, event: string, error: TypeError): ImpureProcessError {
   const message = `${node} changes a value in place when it ${event} (${error.message}): states, messages and saved data are immutable; create a new value, such as { ...state, count: state.count + 1 }`;
   return new ImpureProcessError('change', message, error);
+}
+
+/** The node that sees the change need not have made it, because a message shares its bytes with the sender. */
+function changedBytesError(owner: string, event: string): ImpureProcessError {
+  const message = `A typed array from ${owner} was changed in place, by that node or by a receiver, no later than when ${event}: states, messages and saved data are immutable; change a copy, such as bytes.slice()`;
+  return new ImpureProcessError('change', message, new TypeError(message));
 }
 
 function impureCallError(node: string, event: string, { name, remedy, at }: ImpureCall): ImpureProcessError {
@@ -125,19 +142,19 @@ function describeInput<T extends ProcessTypes>(
 /** An outbox that freezes every value that a process sends, saves or notes. */
 class FreezingOutbox<T extends ProcessTypes> implements NamedOutbox<T> {
   private readonly out: NamedOutbox<T>;
-  private readonly freeze: DeepFreeze;
+  private readonly freeze: <V>(value: V) => V;
 
-  constructor(out: NamedOutbox<T>, freeze: DeepFreeze) {
+  constructor(out: NamedOutbox<T>, freeze: <V>(value: V) => V) {
     this.out = out;
     this.freeze = freeze;
   }
 
   send(to: NodeIndex, message: T['Message']): void {
-    this.out.send(to, this.freeze.of(message));
+    this.out.send(to, this.freeze(message));
   }
 
   save(durable: T['Durable']): void {
-    this.out.save(this.freeze.of(durable));
+    this.out.save(this.freeze(durable));
   }
 
   setTimer(timer: number | string, min: number | Duration, max: number | Duration): void {
@@ -149,11 +166,11 @@ class FreezingOutbox<T extends ProcessTypes> implements NamedOutbox<T> {
   }
 
   respond(request: number, body: T['Response']): void {
-    this.out.respond(request, this.freeze.of(body));
+    this.out.respond(request, this.freeze(body));
   }
 
   note(observation: T['Note']): void {
-    this.out.note(this.freeze.of(observation));
+    this.out.note(this.freeze(observation));
   }
 
   halt(reason: string): void {
