@@ -329,6 +329,20 @@ export class ProbeRun {
     this.ignored.push(...names);
   }
 
+  /** Whether a request has had the same response as a path without a route. A route may have a 404 of its own. */
+  async isUnrouted(name: ActorName, { statuses, bodies }: Outcome): Promise<boolean> {
+    const { request } = this.subject(name);
+    const variant = withoutRoute(request);
+    const unrouted = await this.sendVariant('a path without a route', variant);
+    // Frameworks quote the path, and some add a timestamp or an id.
+    const wordsOf = (body: string | undefined, { path }: StepRequest): string =>
+      (body ?? '').replaceAll(path.replace(/\?.*/s, ''), '').replace(/[\da-f-]*\d[\da-f-]*/gi, '');
+    return (
+      unrouted.statuses.A === statuses[name] &&
+      wordsOf(unrouted.bodies.A, variant) === wordsOf(bodies[name], request)
+    );
+  }
+
   private async sendVariant(title: string, request: StepRequest): Promise<Outcome> {
     const experiment = await this.begin(title);
     experiment.send('A', request);

@@ -67,7 +67,7 @@ export interface ProbeEnd {
   readonly skipped: string | null;
   /** Whether it had nothing to check, as when the second request does not fit the data of the first. */
   readonly isInapplicable?: boolean;
-  /** Whether the application seems to lack the route of the second request: that gets 404 without reading any data. */
+  /** Whether the application seems to lack the route of the second request: that gets the 404 of an unknown path. */
   readonly lacksRoute?: boolean;
   /** Whether it was skipped because a request fails without any interference. */
   readonly failsAlone?: boolean;

@@ -40,7 +40,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     return {
       ...skipAsFailingAlone(run.subject('B'), B.statuses.B),
       isInapplicable: true,
-      ...(B.statuses.B === NOT_FOUND && callsOf(B, 'B').length === 0 && { lacksRoute: true }),
+      ...(B.statuses.B === NOT_FOUND &&
+        callsOf(B, 'B').length === 0 && { lacksRoute: await run.isUnrouted('B', B) }),
     };
   const AB = await run.sequence('A', 'B');
   if (run.probe.needsCompetition === true && !dependsOnA(B, AB))

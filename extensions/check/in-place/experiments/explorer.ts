@@ -418,7 +418,7 @@ export class Explorer implements RequestListener {
   /** Runs a probe, and returns the probe for its remaining interleavings or faults, if it has any. */
   private async runPart(lab: InPlaceLab, item: AgendaItem): Promise<readonly AgendaItem[]> {
     const { skipped, lacksRoute = false } = await this.runProbe(lab, item);
-    this.pairs.tried(routesOf(item.probe), lacksRoute);
+    if (skipped === null || lacksRoute) this.pairs.tried(routesOf(item.probe), lacksRoute);
     // A probe that has ended or blocked the process would do so again in the next pass.
     if (lab.hasEnded) this.agenda.giveUp(item);
     if (skipped === null) this.racedRoutes.add(item.after.route);

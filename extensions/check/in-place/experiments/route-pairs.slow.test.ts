@@ -3,8 +3,9 @@ import { plainPaint } from '../../../../reports/index.ts';
 import { checkVerdict } from '../../check-report.ts';
 import { checkDocument } from '../../report/check-document.ts';
 import { checkSummary } from '../../report/check-summary.ts';
-import { check, sending } from '../testing/check-in-memory.ts';
+import { ROUTES, check, sending } from '../testing/check-in-memory.ts';
 import type { Tests } from '../testing/check-in-memory.ts';
+import type { MemoryRoutes } from '../testing/memory-service.ts';
 import { inVirtualTime } from '../testing/virtual-time.ts';
 
 /** The first two write the same table. */
@@ -70,5 +71,28 @@ it(
     expect(pairs.flat()).toEqual([PAIR]);
     expect((await check(tests, { only: `race ${SELL} (sold)` })).unracedPairs).toEqual([]);
     expect((await check(tests, { only: `race ${ADD} (visits)` })).unracedPairs).toEqual([PAIR]);
+  }),
+);
+
+it.each([
+  ['that of an unknown path', 'Cannot POST /add/visits', 1],
+  ['its own', 'no such counter', 0],
+])(
+  'names a pair only if the 404 of one route in the application of the other is %s',
+  inVirtualTime(async (_name, body, pairs) => {
+    let isOther = false;
+    const add: MemoryRoutes[string] = (context) => {
+      const isUnknown = context.path !== '/add/visits';
+      if (!isOther && !isUnknown) return ROUTES['add'](context);
+      context.service.bodies.set(context.id, isUnknown ? `Cannot POST ${context.path}` : body);
+      return 404;
+    };
+    const tests: Tests = async (service) => {
+      isOther = false;
+      await service.send(ADD);
+      isOther = true;
+      await service.send(VISIT);
+    };
+    expect((await check(tests, {}, { routes: { ...ROUTES, add } })).unracedPairs).toHaveLength(pairs);
   }),
 );

@@ -7,7 +7,7 @@ const SEPARATE_COPIES =
 const SEPARATE_PASSES =
   'they had their experiments in different runs of the tests: add a test that calls both';
 const SEPARATE_APPLICATIONS =
-  'the application of one lacks the other: add a test that calls both in one application';
+  'the application of one responds to the other as to an unknown path: add a test that calls both in one application';
 
 /** The requests of a route that have one footprint, and where they were surveyed. */
 interface Surveyed {
@@ -53,7 +53,7 @@ export class RoutePairs {
       .flatMap(([key, pair]) => (raced.has(key) ? [] : pair));
   }
 
-  /** Notes that a race of these routes has begun, and whether its application lacked one of them. */
+  /** Notes that a race of these routes has run, or that its application lacked one of them. */
   tried(routes: readonly string[], lacksRoute: boolean): void {
     const key = routes.toSorted().join('\n');
     this.hasBoth.set(key, this.hasBoth.get(key) === true || !lacksRoute);

@@ -34,6 +34,8 @@ export class MemoryService {
   readonly notes: string[] = [];
   /** The source files that routes say they have run. */
   readonly runFiles: string[] = [];
+  /** The bodies that routes give the responses to copies, by the id of the request. */
+  readonly bodies = new Map<number, string>();
   /** The copies of requests that have arrived. */
   readonly copies: (CopyMark & { readonly path: string })[] = [];
   readonly agent = memoryAgent(
@@ -95,7 +97,12 @@ export class MemoryService {
         await delay(1);
         this.copies.push({ ...mark, path });
         const statusCode = await this.run(mark.request, path, mark);
-        respond(Object.assign(Readable.from([]), { statusCode, rawHeaders: [] }));
+        respond(
+          Object.assign(Readable.from([Buffer.from(this.bodies.get(mark.request) ?? '')]), {
+            statusCode,
+            rawHeaders: [],
+          }),
+        );
       },
     });
     signal.addEventListener('abort', () => request.emit('error', signal.reason));
