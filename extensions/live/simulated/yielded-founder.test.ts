@@ -5,10 +5,16 @@ import { Site, newFolder } from './testing/operators/site.ts';
 import { serviceState } from './testing/operators/watch.ts';
 
 /** Checks at 100 s the lone founder `a`, which has yielded to a cluster that has last served at a time. */
-function checkYielded(rivalServedAt: number, machines: Record<string, string> = { a: 'm1', b: 'm2' }) {
+function checkYielded(rivalServedAt: number, members = ['a', 'b']) {
   const site = new Site();
   const folder = newFolder(site.begin('founded', []));
-  site.hosts.set('m2', { name: 'm2', service: { name: 'b', machines }, folder, run: null });
+  site.hosts.set('m2', {
+    name: 'm2',
+    service: { name: 'b', machines: { a: 'm1', b: 'm2' } },
+    folder,
+    run: null,
+  });
+  for (const name of members) site.wanted.listed.add(name);
   site.wanted.servedAt = rivalServedAt;
   site.begin('founded alone', []);
   site.wanted.yielded = 'a';
@@ -34,8 +40,8 @@ testExcuse(FOUNDER_HAS_YIELDED, {
   withBug: () => checkYielded(50),
 });
 
-it('does not excuse a founder that has yielded to a cluster which does not list it', () => {
-  expect(checkYielded(99, { b: 'm2', c: 'm3' })).toEqual({
+it('does not excuse a founder that has yielded to a cluster which lists it only in its settings', () => {
+  expect(checkYielded(99, ['b', 'c'])).toEqual({
     causes: [],
     violation: 'duplicate-displaces-nobody',
   });

@@ -45,6 +45,8 @@ export interface Running {
   readonly halted: Promise<string>;
   /** Resolves with null if the request fails. */
   swap(expected: number | null, value: number): Promise<Swap | null>;
+  /** Resolves with the names of the members of its cluster, or with none if the request fails. */
+  members(): Promise<readonly string[]>;
   backup(): Promise<Buffer | null>;
   /** Proposes a command that only the next version of the service knows. Resolves with whether it has failed. */
   fail(): Promise<boolean>;

@@ -47,6 +47,8 @@ export interface Cluster {
   servedAt: number;
   /** The name of its only member, if that has halted with the claim that another cluster lists it. */
   yielded: string | null;
+  /** The members that it has reported since the founder of another cluster has yielded. */
+  readonly listed: Set<string>;
 }
 
 /** Returns the time in seconds. */
@@ -101,6 +103,7 @@ export class Site {
       acknowledged: 0,
       servedAt: 0,
       yielded: null,
+      listed: new Set(),
     });
     return number;
   }
@@ -125,6 +128,8 @@ export class Site {
         cluster.id ??= outcome.cluster;
         cluster.servedAt = Math.max(cluster.servedAt, sentAt);
         current.servedAt = sentAt;
+        if (this.wanted.yielded !== null && !cluster.listed.has(this.wanted.yielded))
+          for (const name of await run(host.name, 'members').catch(() => [])) cluster.listed.add(name);
       }
       if (outcome?.halt && host.run === current) this.onHalt(host, outcome.halt);
       else await sleep(WRITE_MS);

@@ -27,20 +27,12 @@ export function dials({ service }: Host, others: readonly Host[]): boolean {
 
 /**
  * Says whether a service has served since `from`. It has yielded only if another cluster has served since shortly before,
- * and one of that cluster's members names the founder.
+ * and has the founder among its members.
  */
-export function serviceState(
-  { wanted, clusters, hosts }: Site,
-  from: number,
-  servedAt: number,
-): ServiceState {
+export function serviceState({ wanted, clusters }: Site, from: number, servedAt: number): ServiceState {
   if (servedAt > from) return 'serves';
   const rivals = clusters.filter((each) => each !== wanted && each.servedAt > from - CONTACT_SECONDS);
-  const isListed = [...hosts.values()].some(
-    ({ folder, service }) =>
-      rivals.some(({ number }) => number === folder.cluster) &&
-      Object.keys(service.machines).some((name) => name === wanted.yielded),
-  );
+  const isListed = rivals.some(({ listed }) => wanted.yielded !== null && listed.has(wanted.yielded));
   return isListed ? 'yielded' : 'stopped';
 }
 

@@ -3,6 +3,7 @@ import { Agent, request } from 'node:https';
 import { hostname } from 'node:os';
 import { buffer } from 'node:stream/consumers';
 import type { CommandHost } from '../../../../../../cli/command-host.ts';
+import type { ListedMember } from '../../../../../../core/controller/viewing/member-list-types.ts';
 import { readLiveConfig } from '../../../../commands/read-live-config.ts';
 import { RunningController, recoverController } from '../../../../index.ts';
 import type { LiveControllerConfig } from '../../../../index.ts';
@@ -71,6 +72,14 @@ serveShell({
       async swap(expected, value) {
         const content = await send('PUT', `/store/0?expected=${expected}`, String(value));
         return content && (JSON.parse(content.toString()) as { readonly data: Swap }).data;
+      },
+      async members() {
+        const content = (await send('GET', '/members'))?.toString() ?? '{"data":[]}';
+        const { data } = JSON.parse(content) as { readonly data: readonly ListedMember[] };
+        // The list also has the non-members that are connected.
+        return data
+          .filter((each) => each.isSelf || !each.isConnected || each.raftConnCount > 0)
+          .map(({ id }) => String(id));
       },
       backup: () => send('GET', '/backup'),
       fail: () => Promise.resolve(false),

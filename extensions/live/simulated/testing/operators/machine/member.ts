@@ -50,6 +50,7 @@ serveShell({
           (result) => result as Swap,
           () => null,
         ),
+      members: () => Promise.resolve([...member.voters, ...member.learners]),
       backup() {
         rmSync(BACKUP, { force: true });
         return member.backup(BACKUP).then(

@@ -73,6 +73,10 @@ export class Shell {
     return { swap, cluster: this.cluster, halt: this.halt, refusal: this.refusal };
   }
 
+  async members(): Promise<readonly string[]> {
+    return (await this.running?.members()) ?? [];
+  }
+
   async fail(): Promise<boolean> {
     return (await this.running?.fail()) ?? false;
   }
