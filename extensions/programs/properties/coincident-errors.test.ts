@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { coincidentErrors } from './coincident-errors.ts';
 import { NO_SERVER_ERRORS } from './ready-made/no-server-errors.ts';
-import { ANN, DB } from './testing/mock-program.ts';
+import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
 
 it.each<[string, number, (world: MockWorld) => unknown, boolean]>([
@@ -10,10 +10,11 @@ it.each<[string, number, (world: MockWorld) => unknown, boolean]>([
   ['is slow after the fault', 20, (world) => world.at(23), true],
   ['is slow during the fault', 5, (world) => world.at(8), false],
   ['follows a refused connection', 5, (world) => world.note(DB, { kind: 'unreached' }), false],
+  ['follows one of a node that it does not call', 5, (world) => world.note(BOB, { kind: 'unreached' }), true],
 ])(
   'decides whether to repeat a run without faults, if an error %s',
   (_name, second, meanwhile, isRepeated) => {
-    const world = new MockWorld(coincidentErrors()).emit('onFault', {
+    const world = new MockWorld(coincidentErrors()).emit('onSend', ANN, DB).emit('onFault', {
       kind: 'pause',
       node: 'db',
       for: 10 * SECOND,

@@ -3,6 +3,7 @@ import { SECOND, defineSystem } from '../../../sim/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
+import { httpService } from '../services/http-service.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
 import { DISK_FAILED, SHUTDOWN } from './exit-judge.ts';
 
@@ -102,20 +103,27 @@ it('a failed sync excuses an exit', async () => {
   });
 });
 
-/** Sends SIGTERM to a program that has a connection to `peer`, and none to `other`. */
+/** Sends SIGTERM to a program that has a connection to `peer`, and none to `other`, 10 s after the faults begin. */
 function stoppedWith(handler: string, ...faults: readonly Fault[]) {
   const server = programWith("import net from 'node:net'; net.createServer(() => {}).listen(80);");
   const app = programWith(`import net from 'node:net';
     process.on('SIGTERM', () => { ${handler} });
-    setTimeout(() => net.connect(80, 'peer').on('error', () => {}), 1000);`);
+    setInterval(() => {}, 60_000);
+    setTimeout(() => net.connect(80, 'peer').on('error', () => {}).write('?'), 1000);`);
   const signal = { kind: 'crash', node: 'app', signal: 'SIGTERM' } as const;
-  return observedRun(defineSystem({ nodes: { app, peer: server, other: server }, duration: 20 * SECOND }), {
-    faults: [...faults, signal].map((fault) => ({ at: 5 * SECOND, fault })),
+  return observedRun(defineSystem({ nodes: { app, peer: server, other: server }, duration: 40 * SECOND }), {
+    faults: [...faults.map((fault) => ({ at: 5 * SECOND, fault })), { at: 15 * SECOND, fault: signal }],
   });
 }
 
 const FORCED_EXIT = "setTimeout(() => (console.error('connections are still open'), process.exit(1)), 3000)";
-const pauseOf = (node: string): Fault => ({ kind: 'pause', node, for: 5 * SECOND });
+const pauseOf = (node: string, seconds = 15): Fault => ({ kind: 'pause', node, for: seconds * SECOND });
+const partitionOf = (node: string): Fault => ({
+  kind: 'partition',
+  groups: [['peer'], [node]],
+  for: 15 * SECOND,
+});
+const BLACKHOLE = { kind: 'blackhole', node: 'app' } as const;
 
 testExcuse(SHUTDOWN, {
   alone: () => stoppedWith(FORCED_EXIT, pauseOf('peer')),
@@ -129,8 +137,37 @@ testExcuse(SHUTDOWN, {
 it.each([
   ['no other fault', []],
   ['a fault of a node that it does not use', [pauseOf('other')]],
+  ['a pause that has ended', [pauseOf('peer', 5)]],
+  ['a partition between others', [partitionOf('other')]],
+  [
+    'a silent connection that it has lost since',
+    [BLACKHOLE, { kind: 'crash', node: 'app', for: SECOND } as const],
+  ],
 ])('a shutdown that exits with an error fails with %s', async (_name, faults) => {
   expect((await stoppedWith(FORCED_EXIT, ...faults)).violation?.message).toBe(
     'A program exits with an error: connections are still open',
   );
+});
+
+it.each<[string, Fault]>([
+  ['a partition from its peer', partitionOf('app')],
+  ['a connection that is still silent', BLACKHOLE],
+  ['a request that its peer has lost with the power', { kind: 'crash', node: 'peer', for: SECOND }],
+])('a shutdown may exit with an error after %s', async (_name, fault) => {
+  expect((await stoppedWith(FORCED_EXIT, fault)).violation).toBeNull();
+});
+
+it.each([
+  ['awaits its response', 'slowAnswer', undefined],
+  ['has its response', 'error', 'no-crash'],
+] as const)("judges a shutdown after a mock's fault, if the program %s", async (_name, fault, property) => {
+  const api = httpService({ routes: { 'GET /': () => ({}) }, faults: [] });
+  const app = programWith(`process.on('SIGTERM', () => setTimeout(() => process.exit(1), 10));
+    setInterval(() => {}, 60_000);
+    setTimeout(() => fetch('http://api/').catch(() => {}), 4000);`);
+  const run = await observedRun(defineSystem({ nodes: { app, api }, duration: 20 * SECOND }), {
+    requests: [{ at: SECOND, node: 'api', body: { call: 'fault', with: [fault] } }],
+    faults: [{ at: 4_100_000, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
+  });
+  expect(run.violation?.property).toBe(property);
 });

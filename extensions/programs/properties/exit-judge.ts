@@ -23,9 +23,7 @@ import {
   parseLoggedError,
 } from '../runtime/tolerated-errors.ts';
 import type { Contacts } from './contacts.ts';
-import { ProgramFaultPeriods } from './program-fault-periods.ts';
-import { SETTLING_TIME } from './ready-made/fault-aftermath.ts';
-import { isBehindSilence } from './silent-connections.ts';
+import { DisturbedShutdowns } from './disturbed-shutdowns.ts';
 
 /** The options `restart` and `tolerate` declare that a program may exit on an error. */
 export const DECLARED_EXIT = defineExcuse({ effect: 'exempt', cause: 'as a declared exit' });
@@ -45,9 +43,6 @@ export const SHUTDOWN = defineExcuse({
 /** The time after a signal within which an exit counts as its consequence. */
 const MAX_SHUTDOWN = 60 * SECOND;
 
-/** The keys of the faults that send a program its signal. */
-const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
-
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
@@ -55,24 +50,22 @@ const MAX_LOG_AGE = 30 * SECOND;
 export class ExitJudge implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly view: WorldView<ProcessTypes>;
-  private readonly periods: ProgramFaultPeriods;
-  private readonly contacts: Contacts;
+  private readonly shutdowns: DisturbedShutdowns;
   private readonly report: Reporter;
   /** The last error that each program has logged since it started. */
   private readonly logged = new Map<NodeIndex, { readonly text: string; readonly at: Micros }>();
   /** When each node's disk has last failed a sync, since its program started. */
   private readonly failedSyncs = new Map<NodeIndex, Micros>();
-  /** When each node's program has last failed to reach a server. */
-  private readonly unreached = new Map<NodeIndex, Micros>();
+  /** The nodes whose programs have failed to reach a server. */
+  private readonly unreached = new Set<NodeIndex>();
   /** For each node, a failed start that neither a fault nor an unreachable server explains. */
   private readonly unexplained = new Map<NodeIndex, string>();
   private hasFault = false;
 
   constructor(view: WorldView<ProcessTypes>, report: Reporter, contacts: Contacts) {
     this.view = view;
-    this.periods = new ProgramFaultPeriods(view);
-    this.parts = [this.periods];
-    this.contacts = contacts;
+    this.shutdowns = new DisturbedShutdowns(view, contacts);
+    this.parts = [this.shutdowns];
     this.report = report;
   }
 
@@ -86,7 +79,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     this.hasFault ||= isServiceFault(observed);
     if (note?.kind === 'start') this.onStart(node);
     else if (note?.kind === 'fsync-failed') this.failedSyncs.set(node, this.view.now);
-    else if (note?.kind === 'unreached') this.unreached.set(node, this.view.now);
+    else if (note?.kind === 'unreached') this.unreached.add(node);
     else if (note?.kind === 'log' && note.level === 'error')
       this.logged.set(node, { text: readableLine(note.text), at: this.view.now });
   }
@@ -116,7 +109,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       return excuse(DECLARED_EXIT, seen);
     if (error === null || !isProgrammingError(error.message)) {
       if (isBlanket) return excuse(DECLARED_EXIT, seen);
-      if (shutdown <= MAX_SHUTDOWN && this.isDisturbed(node, view.now - shutdown))
+      if (shutdown <= MAX_SHUTDOWN && this.shutdowns.isDisturbed(node, view.now - shutdown))
         return excuse(SHUTDOWN, seen);
       if (this.hasDiskFailed(node, program)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {
@@ -140,23 +133,6 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const reason = 'because one failed although there was no fault, and no server was unreachable';
     const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
-  }
-
-  /** Whether a program has failed to reach a server since a signal, or another fault has hit it or one of its peers. */
-  private isDisturbed(node: NodeIndex, signalledAt: Micros): boolean {
-    const { view, contacts } = this;
-    if ((this.unreached.get(node) ?? -Infinity) >= signalledAt || isBehindSilence(view, node)) return true;
-    const own = view.name(node);
-    const peers = Array.from({ length: view.nodeCount }, (_, other) => other)
-      .filter((other) => contacts.mayNeed(node, other))
-      .map((other) => view.name(other));
-    const restarts = STOPPING_KEYS.map((key) => `${key} ${own}`);
-    return this.periods.all.some(
-      ({ name, nodes, until }) =>
-        until + SETTLING_TIME >= signalledAt &&
-        !restarts.includes(name) &&
-        (nodes.length === 0 || nodes.some((each) => peers.includes(each))),
-    );
   }
 
   private hasDiskFailed(node: NodeIndex, { files }: RunningProgram): boolean {

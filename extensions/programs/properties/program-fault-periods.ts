@@ -1,12 +1,35 @@
 import { ANY_CLIENT, FaultPeriods } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import type { Fault, Micros, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import type { FaultPeriod } from '../../../sim/checks/service/fault-periods.ts';
 import { runsAfter } from '../runtime/termination.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
+import { runningPrograms } from './running-nodes.ts';
 
 /** Records when the faults of a system of programs were active, including those that its mocks inject. */
 export class ProgramFaultPeriods extends FaultPeriods {
+  private readonly world: WorldView<ProcessTypes>;
+  private hasSharedFiles = false;
+
   constructor(view: WorldView<ProcessTypes>) {
     super(view, { ...ANY_CLIENT, runsAfter, faultIn: serviceFaultIn });
+    this.world = view;
+  }
+
+  override onFault(fault: Fault, ended: boolean): void {
+    super.onFault(fault, ended);
+    this.hasSharedFiles ||= runningPrograms(this.world).some(({ kernel }) => kernel.sharesFiles);
+  }
+
+  /** Returns the faults that hit one of some nodes, or separate two of them. A shared machine or disk can pass any fault on. */
+  touching(isAmong: (node: NodeIndex) => boolean): readonly FaultPeriod[] {
+    const { world } = this;
+    if (this.hasSharedFiles) return this.all;
+    const nodes = Array.from({ length: world.nodeCount }, (_, node) => node).filter(isAmong);
+    const names = new Set(nodes.map((node) => world.name(node)));
+    return this.all.filter(
+      ({ sides }) =>
+        sides.filter((side) => side.some((name) => names.has(name))).length >= Math.min(2, sides.length),
+    );
   }
 
   /** The time by which all faults that had begun at `time` were over. It is in the future while one lasts. */

@@ -11,8 +11,8 @@ import type { ClientTerms, Span } from './client-waits.ts';
 export interface FaultPeriod extends Span {
   /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
   readonly name: string;
-  /** The nodes that it names. A partition and a fault of a mock name none. */
-  readonly nodes: readonly string[];
+  /** The names of the nodes that it separates, by side. A fault of one node has one side. */
+  readonly sides: readonly (readonly string[])[];
 }
 
 interface OpenPeriod extends FaultPeriod {
@@ -64,7 +64,7 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
       if (runs === true) this.onStart(node);
       if (runs === false) this.onStop(node);
       const key = faultIn?.(note);
-      if (key !== undefined) this.begin(`${key} ${view.name(node)}`, view.now);
+      if (key !== undefined) this.begin(`${key} ${view.name(node)}`, view.now, [[view.name(node)]]);
     };
   }
 
@@ -81,14 +81,15 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
     const nodes = fault.kind === 'partition' ? [] : nodesOfFault(fault);
     const name = `${key} ${nodes.join(' → ')}`.trimEnd();
     const [node = ''] = nodes;
+    const sides = fault.kind === 'partition' ? fault.groups : nodes.map((each) => [each]);
     if (STOPPING.has(key)) {
-      const period = this.begin(name, this.down.has(node) ? Infinity : now, nodes);
+      const period = this.begin(name, this.down.has(node) ? Infinity : now, sides);
       this.stopping.set(node, [...(this.stopping.get(node) ?? []), period]);
-    } else if (INSTANT.has(key)) this.begin(name, now, nodes);
+    } else if (INSTANT.has(key)) this.begin(name, now, sides);
     else
       this.active.set(
         fault,
-        this.begin(name, now + (('for' in fault ? fault.for : null) ?? Infinity), nodes),
+        this.begin(name, now + (('for' in fault ? fault.for : null) ?? Infinity), sides),
       );
   }
 
@@ -106,8 +107,8 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
     this.stopping.delete(name);
   }
 
-  private begin(name: string, until: Micros, nodes: readonly string[] = []): OpenPeriod {
-    const period = { name, nodes, from: this.view.now, until };
+  private begin(name: string, until: Micros, sides: FaultPeriod['sides']): OpenPeriod {
+    const period = { name, sides, from: this.view.now, until };
     this.all.push(period);
     return period;
   }

@@ -1,9 +1,13 @@
 import { SECOND, effectOf } from '../../../../sim/index.ts';
 import type { Fault, Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
+import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
+import { programOf } from '../../runtime/program-states.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
+import { Contacts } from '../contacts.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
+import { isHttpClient } from '../running-nodes.ts';
 import { endOfSilence } from '../silent-connections.ts';
 import type { Operation } from './operations.ts';
 
@@ -16,10 +20,15 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
   hasBegun = false;
   private readonly view: WorldView<ProcessTypes>;
   private readonly periods: ProgramFaultPeriods;
-  /** The end of the consequences that have no period: a program's own restarts, and the loss of a disk, which is final. */
-  private disturbedUntil = -Infinity;
-  /** The last time at which a client has found that the other end of its connection was gone. */
-  private resetAt = -Infinity;
+  private readonly contacts = new Contacts();
+  /** The nodes that only send the plan's requests. */
+  private readonly clients = new Set<NodeIndex>();
+  /** By node, the end of the consequences that have no period: its own restarts, and the loss of its disk, which is final. */
+  private readonly disturbedUntil = new Map<NodeIndex, Micros>();
+  /** When each node has last found that the server of one of its connections was gone. */
+  private readonly resetAt = new Map<NodeIndex, Micros>();
+  /** When each node has last failed to reach a server, or injected a fault as a mock. */
+  private readonly failedAt = new Map<NodeIndex, Micros>();
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
@@ -27,29 +36,66 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
     this.parts = [this.periods];
   }
 
-  /** The time at which the last fault that can affect a node has ended. It is in the future while one lasts. */
+  /** The time at which the last fault that can affect a node's requests has ended. It is in the future while one lasts. */
   endFor(node: NodeIndex): Micros {
-    const { view } = this;
-    return Math.max(this.periods.endOfFaultsBefore(view.now), this.disturbedUntil, endOfSilence(view, node));
+    const { view, contacts, clients } = this;
+    // A worker may hold a lock that the request needs. Another client holds nothing.
+    const matters = (other: NodeIndex): boolean =>
+      other === node || (contacts.areLinked(node, other) && !clients.has(other));
+    return this.periods
+      .touching(matters)
+      .reduce(
+        (end, { until }) => Math.max(end, until),
+        Math.max(latestOf(this.disturbedUntil, matters), endOfSilence(view, node)),
+      );
   }
 
   /** Whether a fault explains that a request has just failed. A pool may hand out a dead connection at any later time. */
   explains({ node, requestedAt }: Pick<Operation, 'node' | 'requestedAt'>): boolean {
-    return requestedAt < this.endFor(node) + SETTLING_TIME || requestedAt <= this.resetAt;
+    return requestedAt < this.endFor(node) + SETTLING_TIME || requestedAt <= this.behind(node, this.resetAt);
+  }
+
+  /** Whether a connection or a mock has failed since a request was sent, at one of the nodes that it may have reached. */
+  hasSeenFailure({ node, requestedAt }: Pick<Operation, 'node' | 'requestedAt'>): boolean {
+    return requestedAt <= Math.max(this.behind(node, this.resetAt), this.behind(node, this.failedAt));
   }
 
   onFault(fault: Fault): void {
+    const { view } = this;
     this.hasBegun = true;
-    if (effectOf(fault).kind === 'loseDisk') this.disturbedUntil = Infinity;
+    if (effectOf(fault).kind !== 'loseDisk' || !('node' in fault)) return;
+    for (let node = 0; node < view.nodeCount; node += 1)
+      if (view.name(node) === fault.node) this.disturbedUntil.set(node, Infinity);
   }
 
-  onNote(_node: NodeIndex, note: unknown): void {
+  onNote(node: NodeIndex, note: unknown): void {
+    const { now } = this.view;
     this.hasBegun ||= isServiceFault(note);
+    if (isServiceFault(note) || (note as UnreachedNote | null)?.kind === 'unreached')
+      this.failedAt.set(node, now);
     if (this.hasBegun && runsAfter(note) !== undefined)
-      this.disturbedUntil = Math.max(this.disturbedUntil, this.view.now);
+      this.disturbedUntil.set(node, Math.max(this.disturbedUntil.get(node) ?? now, now));
   }
 
-  onDeliver(_from: NodeIndex, _to: NodeIndex, payload: unknown): void {
-    if (isSegment(payload) && payload.kind === 'rst' && payload.to === 'client') this.resetAt = this.view.now;
+  onRequest(node: NodeIndex): void {
+    if (isHttpClient(programOf(this.view.state(node)))) this.clients.add(node);
   }
+
+  onSend(from: NodeIndex, to: NodeIndex): void {
+    this.contacts.add(from, to);
+  }
+
+  onDeliver(_from: NodeIndex, to: NodeIndex, payload: unknown): void {
+    if (isSegment(payload) && payload.kind === 'rst' && payload.to === 'client')
+      this.resetAt.set(to, this.view.now);
+  }
+
+  /** The latest of the times of a node and of those that its requests may reach. */
+  private behind(node: NodeIndex, times: ReadonlyMap<NodeIndex, Micros>): Micros {
+    return latestOf(times, (other) => this.contacts.mayNeed(node, other));
+  }
+}
+
+function latestOf(times: ReadonlyMap<NodeIndex, Micros>, isAmong: (node: NodeIndex) => boolean): Micros {
+  return Math.max(...[...times].flatMap(([node, time]) => (isAmong(node) ? time : [])));
 }

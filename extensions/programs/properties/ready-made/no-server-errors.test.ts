@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
-import { ANN, DB } from '../testing/mock-program.ts';
+import { ANN, BOB, DB } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
 import { noServerErrors } from './no-server-errors.ts';
 
@@ -23,7 +23,8 @@ it.each([
   ]);
 });
 
-const afterPause = () => new MockWorld(noServerErrors()).emit('onFault', PAUSE);
+const connected = () => new MockWorld(noServerErrors()).emit('onSend', ANN, DB);
+const afterPause = () => connected().emit('onFault', PAUSE);
 
 it.each([
   ['during the fault', { 1: 200, 5: 500 }, 0],
@@ -46,6 +47,33 @@ it('excuses a late error of the request that has met a dead connection, and not 
   respond({ status: 500 }).at(61).exchange(ANN, { url: '/' }, { status: 502 });
 
   expect(world.undecided).toEqual([expect.stringContaining('502')]);
+});
+
+it.each([
+  ['a node that nobody calls', { ...PAUSE, node: 'bob' }, 1],
+  ['a partition between others', { kind: 'partition', groups: [['bob'], ['ann', 'db']] }, 1],
+  ['a partition on its way', { kind: 'partition', groups: [['ann'], ['bob', 'db']] }, 0],
+  ['the lost disk of a node that nobody calls', { kind: 'diskWipe', node: 'bob', for: SECOND }, 1],
+])('decides on an error beside %s', (_name, fault, undecided) => {
+  const world = connected().emit('onFault', fault).at(1).exchange(ANN, { url: '/' }, { status: 500 });
+  expect(world.exchange(ANN, { url: '/' }, { status: 200 }).end().undecided).toHaveLength(undecided);
+});
+
+it.each([
+  ['a worker that shares its database', { file: '/worker.js' }, 0],
+  ['another client', { file: '/client.js' }, 1],
+])('decides on an error while %s is paused', (_name, invocation, undecided) => {
+  const world = connected().emit('onSend', BOB, DB);
+  Object.assign(world.start(BOB), { invocation, loader: null });
+  world.exchange(BOB, { url: '/' }, { status: 200 }).emit('onFault', { ...PAUSE, node: 'bob' });
+  expect(world.exchange(ANN, { url: '/' }, { status: 500 }).undecided).toHaveLength(undecided);
+});
+
+it('does not excuse a late error by the dead connection of a node that the request does not reach', () => {
+  const world = afterPause().at(20).exchange(ANN, { url: '/' }, { status: 200 });
+  const respond = world.at(60).request(ANN, { url: '/' });
+  world.emit('onDeliver', DB, BOB, { kind: 'rst', connection: '1', to: 'client' });
+  expect(respond({ status: 500 }).undecided).toHaveLength(1);
 });
 
 it('names the route as the cause, so that accepting its errors hides no others', () => {
