@@ -12,7 +12,7 @@ const ROWS_WRITTEN = /^(?:INSERT|UPDATE|DELETE|MERGE) /;
 /** Matches a name before a parenthesis, unless it is a keyword or a common function without effects. */
 const FUNCTION_CALL =
   /\b(?!(?:all|and|any|as|by|coalesce|count|exists|from|in|join|make_interval|max|min|not|now|on|or|select|set|sum|using|values|where)\b)[\w$]+"?\s*\(/i;
-const HIDDEN_WRITE = /^\s*(?:with|execute)\b|\binto\b/i;
+const HIDDEN_WRITE = /^\s*(?:with|execute|create)\b|^\s*select\b[^]*\binto\b/i;
 
 /**
  * Decides whether the committed data of a server may have changed since its watched queries have last run. The
