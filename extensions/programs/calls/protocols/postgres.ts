@@ -3,6 +3,7 @@ import type { Message } from '../../databases/postgres/messages.ts';
 import { resultsIn, statementsIn } from '../../databases/postgres/statements.ts';
 import { POSTGRES, replaceTokens, tokenize } from '../../databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../databases/shared/sql-tokens.ts';
+import { withParseCache } from './parse-cache.ts';
 import { MAX_KEYS, opaque } from './protocol.ts';
 import type { Protocol, Reply, Rows, Unit } from './protocol.ts';
 import { sqlOperation } from './sql.ts';
@@ -132,18 +133,17 @@ function rowsIn(responses: readonly Message[]): Rows {
   return { keys, changed };
 }
 
+const parametersIn = withParseCache((sql, syntax) =>
+  tokenize(sql, syntax).filter(({ kind }) => kind === 'parameter'),
+);
+
 /** Replaces the parameters of a statement by literals. */
 function withValues(sql: string, literals: readonly string[], syntax: Syntax): string {
-  const replacements = tokenize(sql, syntax)
-    .filter(({ kind }) => kind === 'parameter')
-    .map((token) => {
-      const literal = literals[Number(token.text.slice(1)) - 1] ?? token.text;
-      // A negative number directly after a minus would begin a comment.
-      const gap = sql[token.start - 1] === '-' ? ' ' : '';
-      return [
-        token,
-        gap + (syntax.hasBackslashEscapes ? literal.replaceAll('\\', '\\\\') : literal),
-      ] as const;
-    });
+  const replacements = parametersIn(sql, syntax).map((token) => {
+    const literal = literals[Number(token.text.slice(1)) - 1] ?? token.text;
+    // A negative number directly after a minus would begin a comment.
+    const gap = sql[token.start - 1] === '-' ? ' ' : '';
+    return [token, gap + (syntax.hasBackslashEscapes ? literal.replaceAll('\\', '\\\\') : literal)] as const;
+  });
   return replaceTokens(sql, new Map(replacements));
 }

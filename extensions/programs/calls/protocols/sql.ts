@@ -3,6 +3,7 @@ import { statementsOf } from '../../databases/shared/sql-statement.ts';
 import type { Statement } from '../../databases/shared/sql-statement.ts';
 import { POSTGRES } from '../../databases/shared/sql-tokens.ts';
 import type { Syntax } from '../../databases/shared/sql-tokens.ts';
+import { withParseCache } from './parse-cache.ts';
 import { ANY_TABLE } from './protocol.ts';
 import type { Operation } from './protocol.ts';
 
@@ -16,11 +17,7 @@ export function plainTableName(name: string): string {
  * the result is null if there is nothing else.
  */
 export function sqlOperation(sql: string | readonly string[], syntax: Syntax = POSTGRES): Operation | null {
-  const counted = [sql]
-    .flat()
-    .flatMap((text) => statementsOf(text, syntax))
-    .map((statement) => ({ statement, ...classify(statement) }))
-    .filter(({ kind }) => kind !== 'housekeeping');
+  const counted = [sql].flat().flatMap((text) => countedIn(text, syntax));
   if (counted.length === 0) return null;
   const tables = (use: 'reads' | 'writes'): readonly string[] => [
     ...new Set(
@@ -31,8 +28,8 @@ export function sqlOperation(sql: string | readonly string[], syntax: Syntax = P
   ];
   const ends = (['commit', 'rollback'] as const).find((end) => counted.some(({ kind }) => kind === end));
   return {
-    text: counted.map(({ statement }) => textOf(statement)).join('; '),
-    shape: counted.map(({ statement }) => shapeOf(statement)).join('; '),
+    text: counted.map(({ text }) => text).join('; '),
+    shape: counted.map(({ shape }) => shape).join('; '),
     reads: tables('reads'),
     writes: tables('writes'),
     onlyInserts: counted.every((each) =>
@@ -41,6 +38,15 @@ export function sqlOperation(sql: string | readonly string[], syntax: Syntax = P
     ...(ends !== undefined && { ends }),
   };
 }
+
+const countedIn = withParseCache((sql, syntax) =>
+  statementsOf(sql, syntax).flatMap((statement) => {
+    const classified = classify(statement);
+    return classified.kind === 'housekeeping'
+      ? []
+      : { ...classified, text: textOf(statement), shape: shapeOf(statement) };
+  }),
+);
 
 const withoutBackticks = (text: string): string => (/^`\w+`$/.test(text) ? text.slice(1, -1) : text);
 
