@@ -32,7 +32,7 @@ interface Gap {
   lastAt: Micros;
   /** The time at which the program has got the response. */
   until?: Micros;
-  /** Another call with the same result in the gap, or else the first write to the tables of `first`. */
+  /** Another call with the same result in the gap, or else the first one that conflicts with `first`. */
   rival?: Sent;
   /** The connection on which the program has continued. */
   continuesOn?: string;
@@ -89,9 +89,12 @@ export class GapFacts implements FactRecorder {
     const { connection } = payload;
     if (payload.to === 'server') return void this.segments.set(connection, payload);
     if (this.inFlight.get(to)?.call.connection === connection) this.inFlight.delete(to);
-    for (const gap of this.gaps)
-      if (gap.fault.kind === 'pause' && gap.until === undefined && gap.first.call.connection === connection)
-        this.resume(gap);
+    const { now } = this.view;
+    for (const gap of this.gaps) {
+      const { fault, first, until = now } = gap;
+      // A response can have several segments, which all arrive at the end of the pause.
+      if (fault.kind === 'pause' && until === now && first.call.connection === connection) this.resume(gap);
+    }
   }
 
   /** One of the timers at the end of a hold passes the response on. */
@@ -185,9 +188,14 @@ function likeness(one: Call, other: OpenCall): number {
   return text.split(/[^a-z\d]+/i).filter((word, at) => word === words[at]).length;
 }
 
-function isRival({ first: { call: first }, rival }: Gap, call: Call): boolean {
-  const isTakeover = (each: Call): boolean => each.pattern === first.pattern && haveSameResult(first, each);
-  if (isTakeover(call)) return rival === undefined || !isTakeover(rival.call);
-  const tables = [...first.operation.reads, ...first.operation.writes];
-  return rival === undefined && call.operation.writes.some((table) => tables.includes(table));
+function isRival({ first, rival }: Gap, call: Call): boolean {
+  return conflictOf(first.call, call) > (rival === undefined ? 0 : conflictOf(first.call, rival.call));
+}
+
+/** Ranks a call in the gap: it finds the same work (3), writes the tables of the first (2), or reads those it has written (1). */
+function conflictOf(first: Call, call: Call): number {
+  const { reads, writes } = first.operation;
+  if (call.pattern === first.pattern && haveSameResult(first, call)) return 3;
+  if (call.operation.writes.some((table) => reads.includes(table) || writes.includes(table))) return 2;
+  return Number(call.operation.reads.some((table) => writes.includes(table)));
 }
