@@ -459,6 +459,8 @@ export class RunningController {
   private request(request: ControllerRequest, closed: AbortSignal): Promise<ControllerResponse> {
     const health = request.kind === 'http' ? this.healthDuringSave(request) : null;
     if (health !== null) return Promise.resolve(health);
+    // Only a timer ends a status, and a list must not show one that has expired while the process was stalled.
+    if (request.kind === 'list-controllers' || request.kind === 'list-members') this.runtime.fireDueTimers();
     if (this.runtime.isFull || closed.aborted)
       return Promise.resolve({ kind: 'refused', tag: 0, reason: 'BUSY', leader: null });
     return new Promise((resolveResponse) => {

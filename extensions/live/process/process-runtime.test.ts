@@ -165,6 +165,19 @@ describe('a process on a real machine', () => {
     }
   });
 
+  it('fires the due timers on demand, each once', async () => {
+    const { runtime, done } = started();
+    runtime.request((out) => {
+      out.setTimer(0, 0, 0);
+      out.setTimer(1, 60_000_000, 60_000_000);
+    }, nothing);
+    runtime.fireDueTimers();
+    expect(done).toEqual(['timer 0']);
+    await after(5);
+    expect(done).toEqual(['timer 0']);
+    runtime.stop();
+  });
+
   it('ignores a timer that was set again or cleared while it waited for a save', async () => {
     const { runtime, done, saves } = started();
     runtime.request((out) => {

@@ -168,6 +168,11 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return id;
   }
 
+  /** Lets the timers that are due come before the next input. After a stall, Node may otherwise deliver that first. */
+  fireDueTimers(): void {
+    this.timers.fireDue();
+  }
+
   /** Submits a request whose response nobody needs. */
   submit(body: T['Request']): void {
     this.requests += 1;

@@ -4,7 +4,7 @@ import type { Micros } from '../../../sim/index.ts';
 export class Timers {
   private readonly clock: () => Micros;
   private readonly fired: (timer: number) => void;
-  private readonly armed = new Map<number, NodeJS.Timeout>();
+  private readonly armed = new Map<number, { readonly handle: NodeJS.Timeout; readonly due: Micros }>();
 
   constructor(clock: () => Micros, fired: (timer: number) => void) {
     this.clock = clock;
@@ -18,13 +18,25 @@ export class Timers {
   }
 
   clear(timer: number): void {
-    clearTimeout(this.armed.get(timer));
+    clearTimeout(this.armed.get(timer)?.handle);
     this.armed.delete(timer);
   }
 
   clearAll(): void {
-    for (const handle of this.armed.values()) clearTimeout(handle);
+    for (const { handle } of this.armed.values()) clearTimeout(handle);
     this.armed.clear();
+  }
+
+  /** Fires the timers that are due, the earliest first, without waiting for Node's event loop. */
+  fireDue(): void {
+    const now = this.clock();
+    const overdue = [...this.armed].filter(([, { due }]) => due <= now);
+    for (const [timer, setting] of overdue.sort(([, a], [, b]) => a.due - b.due)) {
+      // An earlier timer may have set or cleared this one.
+      if (this.armed.get(timer) !== setting) continue;
+      this.clear(timer);
+      this.fired(timer);
+    }
   }
 
   private wait(timer: number, due: Micros): void {
@@ -40,6 +52,6 @@ export class Timers {
       },
       Math.ceil((due - this.clock()) / 1000),
     );
-    this.armed.set(timer, handle);
+    this.armed.set(timer, { handle, due });
   }
 }
