@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OK_WITH_ERRORS, SEQUENCES } from './experiments/flow/step.ts';
+import { OK_WITH_ERRORS, REDIRECT_TO_ERROR, SEQUENCES } from './experiments/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
 import { hasData, stepsOf } from './recorded-steps.ts';
 
@@ -37,6 +37,18 @@ it('makes a step of each request that has both states', () => {
       cookies: ['sid=1'],
     },
   ]);
+});
+
+it.each([
+  ['/error', REDIRECT_TO_ERROR],
+  ['https://shop.example/500.html', REDIRECT_TO_ERROR],
+  ['/cart?step=2&error=sold-out', REDIRECT_TO_ERROR],
+  ['/orders/7?error=', 303],
+  ['/error/7', 303],
+  ['/logs?next=/error', 303],
+])('gives a redirect to %s the status %i', (location, status) => {
+  const response = { status: 303, headers: { location }, body: '' };
+  expect(stepsOf(recordingOf({ response }))).toMatchObject([{ status }]);
 });
 
 it('notes why a replay may differ', () => {

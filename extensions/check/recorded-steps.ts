@@ -22,7 +22,11 @@ export function stepsOf({ requests }: TestRecording): readonly Step[] {
       {
         request: requestOf(recorded),
         before: snapshotOf(before),
-        status: statusOf(response.status, Buffer.from(response.body, 'base64').toString()),
+        status: statusOf(
+          response.status,
+          Buffer.from(response.body, 'base64').toString(),
+          response.headers['location'],
+        ),
         changed: changedBetween(snapshotOf(before), snapshotOf(after)),
         cookies: cookiesSetBy([response.headers['set-cookie'] ?? []].flat()),
         ...(caveat !== null && { caveat }),

@@ -6,7 +6,7 @@ import { setCookieHeaders } from '../lab/simulated/http-client.ts';
 import type { WholeResponse } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
 import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
-import { Experiment } from '../lab/experiment.ts';
+import { Experiment, locationOf } from '../lab/experiment.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
 import { cookiesSetBy } from './logins.ts';
@@ -66,7 +66,7 @@ export class FlowRecorder {
     this.steps.push({
       request,
       before,
-      status: statusOf(response.status, response.body),
+      status: statusOf(response.status, response.body, locationOf(response)),
       changed: changedBetween(before, experiment.state),
       reads: [...new Set(calls.flatMap(({ reads }) => reads))],
       cookies: cookiesSetBy(setCookieHeaders(response)),

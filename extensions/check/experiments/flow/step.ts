@@ -53,12 +53,19 @@ export const NOT_FOUND = 404;
 export const TOO_MANY_REQUESTS = 429;
 /** The pseudo-status of a 200 response whose body reports a failure. */
 export const OK_WITH_ERRORS = 1200;
+/** The pseudo-status of a redirect to a page that reports a failure. */
+export const REDIRECT_TO_ERROR = 1300;
+
+/** Matches a location such as `/error`, `/500.html` or `/cart?error=sold-out`. */
+const ERROR_PAGE = /^[^?#]*\/(?:error(?:\.html)?|50\d\.html)\/?(?:[?#]|$)|[?&]error=(?!&|$|false\b|0\b)/i;
 
 /**
- * Returns the status of a response, or {@link OK_WITH_ERRORS}. GraphQL and some REST APIs report failures
- * only in the body.
+ * Returns the status of a response, or a pseudo-status. GraphQL and some REST APIs report failures only in the body,
+ * and forms in the header `location`.
  */
-export function statusOf(status: number, body: string): number {
+export function statusOf(status: number, body: string, location: unknown): number {
+  if (status >= 300 && status < 400 && typeof location === 'string' && ERROR_PAGE.test(location))
+    return REDIRECT_TO_ERROR;
   if (status !== 200 || !/"(?:errors|success|ok|__typename)"/.test(body)) return status;
   try {
     const { errors, success, ok, data } = Object(JSON.parse(body)) as Readonly<Record<string, unknown>>;
@@ -77,6 +84,7 @@ export function statusOf(status: number, body: string): number {
 /** Formats a status or pseudo-status for a report. */
 export function formatStatus(status: number): string {
   if (status === OK_WITH_ERRORS) return '200 with errors';
+  if (status === REDIRECT_TO_ERROR) return 'a redirect to an error';
   return status === NO_RESPONSE ? 'timeout' : status === 0 ? 'no response' : String(status);
 }
 

@@ -82,10 +82,10 @@ export class Experiment {
     const actor = new Actor(name, this.lab.now);
     this.lab.traffic.actors.push(actor);
     const close = this.lab.send(actor, request, instance, (response) => {
-      actor.status ??= statusOf(response.status, response.body);
+      const location = locationOf(response);
+      actor.status ??= statusOf(response.status, response.body, location);
       actor.body = response.body;
-      const at = response.headers.findIndex((each, index) => index % 2 === 0 && /^location$/i.test(each));
-      if (at >= 0 && response.status >= 300) actor.location = response.headers[at + 1];
+      if (location !== undefined && response.status >= 300) actor.location = location;
       actor.recordActivity(this.lab.now);
       receive?.(response);
     });
@@ -190,6 +190,11 @@ export class Experiment {
       wasRestarted: this.wasRestarted,
     };
   }
+}
+
+/** Returns the header `location` of a response. */
+export function locationOf({ headers }: WholeResponse): string | undefined {
+  return headers.find((_, at) => at % 2 === 1 && headers[at - 1]?.toLowerCase() === 'location');
 }
 
 /** Whether a request has left a transaction of MongoDB open. That belongs to no connection, and an error aborts it. */

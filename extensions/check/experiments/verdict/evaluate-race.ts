@@ -1,4 +1,4 @@
-import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
+import { REDIRECT_TO_ERROR, NO_RESPONSE, isSuccess } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { userOf } from '../plan/variants.ts';
@@ -131,7 +131,10 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
   const { statuses, calls } = outcome;
   const orders = [serial.AB, serial.BA];
   const failed = BOTH.find(
-    (name) => (statuses[name] ?? 0) >= 500 && orders.every((each) => (each.statuses[name] ?? 0) < 500),
+    (name) =>
+      (statuses[name] ?? 0) >= 500 &&
+      statuses[name] !== REDIRECT_TO_ERROR &&
+      orders.every((each) => (each.statuses[name] ?? 0) < 500),
   );
   if (failed !== undefined) {
     const isDeadlock = calls.some(({ isError, result }) => isError && /deadlock/i.test(result ?? ''));

@@ -160,7 +160,7 @@ export class RequestWatcher implements RequestHandler {
     const { actor, data, isRead } = turn;
     const { request, foreignServer } = exchange;
     data.leaveEndedTransaction(actor.calls);
-    const status = statusOf(exchange.status, exchange.body);
+    const status = statusOf(exchange.status, exchange.body, exchange.responseHeaders['location']);
     const hasWritten = actor.calls.some((call) => data.stores.resolve(call).writes.length > 0);
     const reads = actor.calls.flatMap((call) => data.stores.resolve(call).reads);
     const writes = actor.calls.filter((call) => data.stores.resolve(call).writes.length > 0);

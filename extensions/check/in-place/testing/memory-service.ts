@@ -82,7 +82,15 @@ export class MemoryService {
     const { id } = await this.handler.begin(this.agent, { method, path });
     const status = await this.run(id, path, null);
     const request = { method, path, headers: {}, body: '' };
-    const usual = { request, status, body: '', pattern: null, copyPort: 0, foreignServer: null };
+    const usual = {
+      request,
+      status,
+      responseHeaders: {},
+      body: '',
+      pattern: null,
+      copyPort: 0,
+      foreignServer: null,
+    };
     await this.handler.end({ id, exchange: details && { ...usual, ...details } });
     return status;
   }
