@@ -1,3 +1,4 @@
+import { ImpureProcessError } from '../../../../sim/index.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ClientSessions } from '../shared/client-sessions.ts';
 import { signal } from '../shared/real-process.ts';
@@ -16,6 +17,10 @@ import { errorField, statementsIn } from './statements.ts';
  * milliseconds.
  */
 const TIMEOUT_MS = { first: 1, max: 50 };
+
+/** The errors that a client of replication gets only because of the simulated server's settings. */
+const LACKS_REPLICATION =
+  /^(?:logical decoding requires|replication slots can only be used if) "?wal_level|exceeds "?max_wal_senders/;
 
 /**
  * Waits for the messages of a running session's backend, records them, and passes them to the responder. If the
@@ -94,12 +99,19 @@ export class ResponseRelay {
     this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
     const { client } = session;
-    if (error !== undefined) this.clients.onError(client, errorField(error.body, 'M'));
+    if (error !== undefined) this.onError(client, errorField(error.body, 'M'));
     else if (MENTIONS_KEEP_ALIVE.test(client.statement)) {
       if (/\balter\s/i.test(client.statement)) this.data.mayStoreKeepAlive = true;
       else setKeepAlive(session, client.statement);
     }
     if (last?.kind === 'Z') this.clients.onResponse(client, String(last.body) !== 'I', session.respondsAt);
+  }
+
+  private onError(client: Session['client'], message: string): void {
+    this.clients.onError(client, message);
+    if (!LACKS_REPLICATION.test(message)) return;
+    const text = `a client of ${this.program.name} uses a replication slot or connection, which postgres() does not simulate. Replace that client in the simulation, or let it poll a table.`;
+    throw new ImpureProcessError('call', text, new Error(message));
   }
 
   /** Forwards the messages that an idle session has received since another process woke it. */

@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -188,4 +189,17 @@ describe('withAssignments', () => {
       Object.values(withAssignments(SYSTEM_KEEP_ALIVE, words.join(''))).every(Number.isFinite);
     expect(fc.check(fc.property(fc.array(word), isFinite), { seed: 1 }).counterexample).toBeNull();
   });
+});
+
+it.each([
+  ['slot', {}, "select pg_create_logical_replication_slot('changes', 'pgoutput')"],
+  ['connection', { replication: 'database' }, 'IDENTIFY_SYSTEM'],
+])('refuses a replication %s, instead of failing its program', async (_name, options, statement) => {
+  const app = programWith(`import pg from ${JSON.stringify(createRequire(import.meta.url).resolve('pg'))};
+    const client = new pg.Client({ host: 'db', user: 'app', ...${JSON.stringify(options)} });
+    await client.connect();
+    await client.query(${JSON.stringify(statement)});`);
+  await expect(observedRun(defineSystem({ nodes: { db: postgres(), app } }), { faults: [] })).rejects.toThrow(
+    'which postgres() does not simulate',
+  );
 });

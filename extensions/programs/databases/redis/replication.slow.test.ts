@@ -31,6 +31,20 @@ it('replicates to a read-only replica, which the Sentinels promote when the prim
   }));
 
 it.each([
+  ['SIGTERM', '7'],
+  ['SIGKILL', null],
+] as const)('after %s, a primary without an append-only file has the value %s', (signal, value) =>
+  simulate(1, async (world) => {
+    await world.start('cache', redis({ replicas: true }));
+    await world.start('client', program('../testing/redis-clients.mjs'));
+    await world.call('client', 'command', 'cache', 'SET', 'counter', '7');
+    await world.kill('cache', signal);
+    await world.sleep('5s');
+    expect(await world.call('client', 'command', 'cache', 'GET', 'counter')).toBe(value);
+  }),
+);
+
+it.each([
   [false, 'no', 'SYNC'],
   ['always', 'yes', 'psync'],
 ])(

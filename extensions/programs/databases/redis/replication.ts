@@ -78,8 +78,10 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
         { 'redis.conf': settings.join('\n') },
       );
     },
-    async start(server, program) {
+    async start(server, program, enqueue) {
       await server.start(nextRoundInput(program));
+      if (appendOnly === false)
+        program.process.once('SIGTERM', () => enqueue(() => saveAndExit(server, program)));
       const tap = (): ConnectionTap => commandTap(program, commands);
       const unsynced = appendOnly === 'everysec' ? EVERY_SECOND : undefined;
       if (Object.keys(state).length === 0) return { tap, unsynced, state: {} };
@@ -94,6 +96,15 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
       };
     },
   });
+}
+
+/** Writes the snapshot with which a server ends by default. The node exits before any later reply has left it. */
+async function saveAndExit(
+  { rounds }: ServerProcess,
+  { kernel, termination, process }: RunningProgram,
+): Promise<void> {
+  await rounds.send(await rounds.connect(PORT), Buffer.from('SAVE\r\n'));
+  kernel.after(1, () => termination.exit(process, 0));
 }
 
 /** Writes the commands of a client to the trace. After `PSYNC`, the connection carries a snapshot and the replication stream. */
