@@ -90,7 +90,11 @@ const LONG_TESTS = {
   'correct-changes': ['dev/known-bugs/correct-'],
   outputs: ['dev/outputs/'],
   'quiet-or-broken': ['examples/quiet-or-broken.'],
-  remedies: ['gates/warning-remedies.', 'gates/hidden-failures.'],
+  remedies: [
+    'gates/warning-remedies.',
+    'gates/hidden-failures.',
+    'extensions/programs/properties/undecided-programs.',
+  ],
   balancer: ['extensions/live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/input/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['extensions/live/'],

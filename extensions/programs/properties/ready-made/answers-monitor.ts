@@ -342,10 +342,12 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     }
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
     this.isOverdue = false;
+    const throttled = this.exceedsLimit ? null : throttledRequests(view, this.report, this.final.values());
+    // A retry that is still on its way belongs to the same wait.
+    const tries = oldest && this.final.get(`${oldest.node} ${kindOf(oldest.request)}`);
+    if (throttled !== null && tries?.some(isThrottled) === true) return throttled;
     const unconfirmed = oldest ?? this.repeatWithoutTimeout();
-    if (unconfirmed === null)
-      return this.exceedsLimit ? null : throttledRequests(view, this.report, this.final.values());
-    return { ...this.hanging(unconfirmed), isOverdue: false };
+    return unconfirmed === null ? throttled : { ...this.hanging(unconfirmed), isOverdue: false };
   }
 
   private hanging(operation: Operation): Failure {
