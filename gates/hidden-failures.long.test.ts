@@ -48,6 +48,14 @@ describe('the result is incomplete', () => {
         },
         says: 'was refused the native addon fast.node',
       },
+      'a command that a program does without': {
+        wrong: '...service',
+        right: "...serviceOf(program('./app.mjs', { tolerate: ['ffmpeg'] }))",
+        files: {
+          'app.mjs': server('', "(await import('node:child_process')).spawnSync('ffmpeg', ['-version']);"),
+        },
+        says: 'did not find the command ffmpeg',
+      },
       'a request that contradicts an OpenAPI file': {
         wrong: "...serviceOf(httpService({ openapi: './api.json', faults: [] }))",
         files: { 'api.json': api(['page']) },

@@ -161,10 +161,11 @@ it('imposes nothing on a kept scenario', async () => {
 });
 
 it.each([
-  [-60, 'incomplete'],
-  [60, 'passed'],
-])('a skipped build whose output is %i s newer than its source is %s', async (seconds, expected) => {
-  const manifest = { scripts: { start: 'tsc && node built/app.mjs' } };
+  [-60, 'incomplete', 'tsc && '],
+  [-60, 'incomplete', ''],
+  [60, 'passed', 'tsc && '],
+])('a build whose output is %i s newer than its source is %s after "%s"', async (seconds, expected, step) => {
+  const manifest = { scripts: { start: `${step}node built/app.mjs` } };
   const text = "(await import('node:http')).createServer((_, response) => response.end()).listen(80);";
   writeTree(sandbox.directory, { 'package.json': manifest, 'src/app.mts': text, 'built/app.mjs': text });
   const time = Date.now() / 1000 + seconds;

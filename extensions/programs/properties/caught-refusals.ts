@@ -46,13 +46,13 @@ export function caughtRefusals(): RunObserver<ProcessTypes> {
 }
 
 /**
- * Doubts a program that has continued without something which it has on a real machine, because it has then run other
- * code. A command may be missing there too.
+ * Doubts a program that has continued without something which it may have on a real machine, because it has then run
+ * other code.
  */
 export const refusalAudit: Audit = {
   results: (_result, findings) =>
     findings
-      .filter(({ kind }) => KINDS.has(kind) && kind !== 'command-missing')
+      .filter(({ kind }) => KINDS.has(kind))
       .map(({ subjects: [node], text }) =>
         doubt(
           `what ${node} does on a real machine`,

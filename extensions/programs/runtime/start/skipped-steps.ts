@@ -48,14 +48,8 @@ export function obligationOf(
   const steps = `'${skipped.join(' && ')}'`;
   if (source !== null && source.time > (newestSourceIn(join(root, folder))?.time ?? 0) + TOLERANCE_MS) {
     const cause = `${built} is older than ${relative(root, source.file).replaceAll(sep, '/')}`;
-    return (node) =>
-      skipped.length === 0
-        ? warning(`the program of ${node}`, `may be out of date: ${cause}`, 'Build the project first.')
-        : doubt(
-            `the build of ${node}`,
-            `because ${cause}`,
-            `Lockstep runs no build step: run ${steps} first.`,
-          );
+    const remedy = `Lockstep runs no build step: ${skipped.length === 0 ? 'build the project' : `run ${steps}`} first.`;
+    return (node) => doubt(`the build of ${node}`, `because ${cause}`, remedy);
   }
   const others = skipped.filter((step) => source === null || !BUILD_STEP.test(step));
   if (others.length === 0) return null;
