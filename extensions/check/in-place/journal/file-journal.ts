@@ -9,6 +9,8 @@ import { UncopiedFiles } from './uncopied-files.ts';
 /** What is copied before a run. The agents add any other file that the tests use. */
 export const LIMITS = { entries: 5000, bytes: 64 * 2 ** 20, fileBytes: 4 * 2 ** 20 } as const;
 
+const UNCOPIED = 'uncopied.json';
+
 /** A file, link or directory in a journal. */
 export interface Entry {
   readonly path: string;
@@ -27,7 +29,7 @@ export class FileJournal {
   readonly folder: string;
   /** When the run began, by the clock of the file system. It is undefined if the journal has been closed. */
   readonly began: number | undefined;
-  readonly uncopied = new UncopiedFiles();
+  readonly uncopied: UncopiedFiles;
   private readonly parts: ReturnType<typeof journalParts>;
   private index: ContentIndex | undefined;
 
@@ -35,6 +37,7 @@ export class FileJournal {
     this.folder = folder;
     this.parts = journalParts(folder);
     this.began = entryAt(join(folder, 'open'))?.mtimeMs;
+    this.uncopied = new UncopiedFiles(join(folder, UNCOPIED));
   }
 
   /** Copies these paths into an empty folder, as far as the {@link LIMITS} allow. The others become `uncopied`. */
@@ -56,6 +59,7 @@ export class FileJournal {
           throw error;
       }
     }
+    journal.uncopied.save(join(folder, UNCOPIED));
     return journal;
   }
 

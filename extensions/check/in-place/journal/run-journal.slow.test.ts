@@ -203,6 +203,21 @@ describe('a file that is too large for the journal', () => {
     expect(await warningsAfter(steps)).toEqual(['Put back the earlier content of env']);
   });
 
+  it('stops the next check once, if a killed run has set it aside', async () => {
+    const project = new Project();
+    execSync(`truncate -s ${LIMITS.fileBytes + 1} env`, { cwd: project.directory });
+    await project.run('mv env bak; cp test env; kill');
+    await expect(project.run('mv env bak')).rejects.toThrow('killed, and env changed');
+    expect((await project.run('true')).warnings).toEqual([]);
+  });
+
+  it('does not stop the next check after a kill, if it has only grown', async () => {
+    const project = new Project();
+    execSync(`truncate -s ${LIMITS.fileBytes + 1} env`, { cwd: project.directory });
+    await project.run('printf + >> env; kill');
+    expect((await project.run('true')).warnings).toEqual([]);
+  });
+
   it('is named beside a smaller one that is set aside', async () => {
     expect(await warningsAfter('mv env bak; mv test old; fail')).toHaveLength(2);
   });

@@ -35,7 +35,7 @@ export class RunJournal {
   private readonly excluded: readonly string[];
   private readonly journal: FileJournal;
 
-  /** @throws {CommandError} if the files cannot be copied */
+  /** @throws {CommandError} if the files cannot be copied, or a killed run has replaced one without a copy */
   constructor({ directory, environment }: Pick<Host, 'directory' | 'environment'>, out: string) {
     this.project = realpathSync(directory);
     const id = createHash('sha256').update(`${hostname()} ${this.project}`).digest('hex').slice(0, 8);
@@ -46,6 +46,7 @@ export class RunJournal {
       const folder = mkdtempSync(join(parent, `lockstep-journal-${id}-${process.pid}-`));
       this.journal = FileJournal.open(folder, projectFiles(this.project, this.excluded));
     } catch (error) {
+      if (error instanceof CommandError) throw error;
       throw new CommandError('system', `the project's files cannot be backed up: ${messageOf(error)}`, {
         notes: ['Set XDG_STATE_HOME to use another folder.'],
       });
@@ -98,20 +99,42 @@ export class RunJournal {
   /** Nothing is put back after a kill, because the user may have worked on the files since. */
   private closeEarlier(parent: string, name: string, id: string): readonly string[] {
     const [, project, pid] = NAME.exec(name) ?? [];
-    const journal = new FileJournal(join(parent, name));
-    const entry = entryAt(journal.folder);
+    const entry = entryAt(join(parent, name));
     if (project === undefined || entry?.isDirectory() !== true || entry.uid !== process.getuid?.()) return [];
-    if (project === id && journal.began !== undefined && hasEnded(Number(pid))) {
-      const kept = journal.close();
-      if (kept.length === 0) return [];
-      return [
-        `An earlier check was killed, perhaps before the tear-down of the tests. The content that ${this.names(kept)} had before it is in ${journal.folder}.`,
-      ];
-    }
+    const journal = new FileJournal(join(parent, name));
+    if (project === id && journal.began !== undefined && hasEnded(Number(pid)))
+      return this.closeKilled(journal);
     // Nobody has been told of a journal that is still open.
     if (journal.began === undefined && Date.now() - entry.mtimeMs > KEPT_MS)
       rmSync(journal.folder, { recursive: true, force: true });
     return [];
+  }
+
+  private closeKilled(journal: FileJournal): readonly string[] {
+    const replaced = journal.uncopied
+      .replacedAmong(
+        () => true,
+        () => this.listProject().filter((path) => journal.isNew(path)),
+      )
+      .map((path) => ({ path }));
+    const kept = journal.close();
+    const notes =
+      kept.length === 0
+        ? []
+        : [
+            `An earlier check was killed, perhaps before the tear-down of the tests. The content that ${this.names(kept)} had before it is in ${journal.folder}.`,
+          ];
+    if (replaced.length === 0) return notes;
+    throw new CommandError(
+      'system',
+      `an earlier check was killed, and ${this.names(replaced)} changed since it began`,
+      {
+        notes: [
+          'Lockstep has no copy. Put back what your test command has set aside, if anything, and run the check again.',
+          ...notes,
+        ],
+      },
+    );
   }
 
   private names(entries: readonly Pick<Entry, 'path'>[]): string {

@@ -1,20 +1,40 @@
 import { createHash } from 'node:crypto';
-import { closeSync, openSync, readSync, readlinkSync } from 'node:fs';
+import {
+  closeSync,
+  openSync,
+  readFileSync,
+  readSync,
+  readlinkSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import type { Stats } from 'node:fs';
 import { entryAt } from '../../agent/effects/file-layer.ts';
 
 /** A fingerprint covers this many bytes at each end of a file. */
 const END_BYTES = 4096;
 
+type UncopiedFile = Pick<Stats, 'size' | 'mtimeMs'> & { readonly fingerprint: string };
+
 /**
  * The files of a project that are beyond the limits of a journal. It has only a fingerprint of each, which shows whether
  * a step has replaced the file, so that no further run overwrites the backup which that step may have made.
  */
 export class UncopiedFiles {
-  private readonly before = new Map<
-    string,
-    Pick<Stats, 'size' | 'mtimeMs'> & { readonly fingerprint: string }
-  >();
+  private readonly before: Map<string, UncopiedFile>;
+
+  /** Reads the list that {@link save} has written to a file, if that exists. */
+  constructor(file: string) {
+    const text = entryAt(file) === undefined ? '[]' : readFileSync(file, 'utf8');
+    this.before = new Map(JSON.parse(text) as [string, UncopiedFile][]);
+  }
+
+  /** Writes the list for the next check, in case this one is killed. */
+  save(file: string): void {
+    if (this.before.size === 0) return;
+    writeFileSync(`${file}.new`, JSON.stringify([...this.before]));
+    renameSync(`${file}.new`, file);
+  }
 
   add(path: string): void {
     const { size = 0, mtimeMs = 0 } = entryAt(path) ?? {};
