@@ -74,7 +74,7 @@ function isSparse(item: unknown): item is SparseArray {
 
 function expandSparse({ $length: length, $items: items }: SparseArray): unknown {
   if (length === ESCAPED && Array.isArray(items) && items.every((item) => Array.isArray(item)))
-    return Object.fromEntries(items as SparseArray['$items']);
+    return Object.fromEntries(items);
   const isLength = Number.isInteger(length) && length >= 0 && length <= MAX_LENGTH;
   if (!isLength || !Array.isArray(items)) throw new SyntaxError('an array by node has no valid length');
   const array = new Array<unknown>(length).fill(undefined);

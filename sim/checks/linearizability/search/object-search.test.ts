@@ -70,10 +70,10 @@ it('a model with a step of its own is never given the wildcard state that it has
   const states = new Set();
   const model = {
     ...compareAndSetRegister,
-    step: (state, input, output) => (
-      states.add(typeof state),
-      compareAndSetRegister.step(state, input, output)
-    ),
+    step(...given: Parameters<typeof compareAndSetRegister.step>) {
+      states.add(typeof given[0]);
+      return compareAndSetRegister.step(...given);
+    },
   };
   const history = withImpossibleRead(500);
   expect(checkLinearizability(model, history, { steps: 50_000 }).verdict).toBe('unknown');
