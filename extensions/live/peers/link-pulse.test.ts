@@ -57,3 +57,12 @@ it('old data does not end a stall, but a round trip after it does', () => {
   vi.advanceTimersByTime(850);
   expect(end.isFlowing).toBe(true);
 });
+
+it('a connection is silent again if old data is all that follows a stall', () => {
+  const { link, end } = connection(100);
+  const held: (() => void)[] = (link.held = []);
+  vi.advanceTimersByTime(3_000);
+  for (const deliver of held.splice(0)) deliver();
+  vi.advanceTimersByTime(1_500);
+  expect(end.isSilent).toBe(true);
+});

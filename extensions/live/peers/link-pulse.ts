@@ -28,7 +28,7 @@ const SAMPLES = 4;
 /** The callbacks of a {@link LinkPulse}. */
 export interface PulseEvents {
   send(beat: Beat): void;
-  /** Called when the connection has stalled, and when it flows again. */
+  /** Called when the connection has gone silent, and when it flows again. */
   changed(): void;
 }
 
@@ -69,8 +69,10 @@ export class LinkPulse {
 
   onData(): void {
     this.heardAt = performance.now();
-    if (this.isFlowing || this.isStopped) return;
-    this.resumedAt ??= this.heardAt;
+    if (!this.isSilent || this.isStopped) return;
+    this.resumedAt = this.heardAt;
+    // The data may be the last that a dead process has sent.
+    this.watchSilence();
   }
 
   onBeat({ at, echo, held = 0 }: Beat): void {
@@ -86,7 +88,7 @@ export class LinkPulse {
     return this.isStopped || performance.now() - this.sentAt < EARLY_BEAT_MS ? undefined : this.nextBeat();
   }
 
-  /** Whether the connection has stalled, and nothing has arrived since. */
+  /** Whether the connection has stalled, and nothing has arrived since, or nothing for as long again. */
   get isSilent(): boolean {
     return !this.isFlowing && this.resumedAt === null;
   }
@@ -135,7 +137,7 @@ export class LinkPulse {
   }
 
   private checkSilence(): void {
-    if (!this.isFlowing) return;
+    if (this.isSilent || this.isStopped) return;
     if (performance.now() - this.heardAt < this.stallMs) {
       this.watchSilence();
       return;
