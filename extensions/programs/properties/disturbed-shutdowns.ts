@@ -5,7 +5,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import type { Contacts } from './contacts.ts';
 import { ProgramFaultPeriods } from './program-fault-periods.ts';
-import { halfOpenConnections } from './running-nodes.ts';
+import { halfOpenConnections, runningPrograms } from './running-nodes.ts';
 import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 
 /** The keys of the faults that send a program its signal. */
@@ -56,10 +56,13 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private hasDamagedConnection(node: NodeIndex, program: RunningProgram): boolean {
     const { view, contacts } = this;
     const { ports, host } = program.kernel;
+    const isNeeded = (other: NodeIndex): boolean => contacts.mayNeed(node, other);
     const mockFaultBehind = (peer: NodeIndex): Micros =>
       Math.max(...[...contacts.calledBy(peer)].map((each) => this.mockFaults.get(each) ?? -Infinity));
     return (
-      ports.peersInBackoff.length > 0 ||
+      runningPrograms(view).some(
+        ({ kernel }) => isNeeded(kernel.self) && kernel.ports.peersInBackoff.some(isNeeded),
+      ) ||
       (endOfSilence(view, node) > view.now && awaitsSilence(view, node)) ||
       // The other end of these has vanished in a power loss.
       halfOpenConnections(view, program, 'server').some(({ peer }) => view.starts(peer) > 1) ||

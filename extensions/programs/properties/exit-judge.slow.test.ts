@@ -105,7 +105,8 @@ it('a failed sync excuses an exit', async () => {
 
 /** Sends SIGTERM to a program that has a connection to `peer`, and none to `other`, 10 s after the faults begin. */
 function stoppedWith(handler: string, ...faults: readonly Fault[]) {
-  const server = programWith("import net from 'node:net'; net.createServer(() => {}).listen(80);");
+  const server = programWith(`import net from 'node:net';
+    net.createServer((socket) => setTimeout(() => socket.on('error', () => {}).write('!'), 5000)).listen(80);`);
   const app = programWith(`import net from 'node:net';
     process.on('SIGTERM', () => { ${handler} });
     setInterval(() => {}, 60_000);
@@ -151,6 +152,10 @@ it.each([
 
 it.each<[string, Fault]>([
   ['a partition from its peer', partitionOf('app')],
+  [
+    'a partition whose lost response awaits its retransmission',
+    { ...partitionOf('app'), for: 9 * SECOND } as Fault,
+  ],
   ['a connection that is still silent', BLACKHOLE],
   ['a request that its peer has lost with the power', { kind: 'crash', node: 'peer', for: SECOND }],
 ])('a shutdown may exit with an error after %s', async (_name, fault) => {
