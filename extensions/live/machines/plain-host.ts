@@ -156,6 +156,8 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
       commands,
       (command) => {
         const applied = this.own.apply(batch.state, command);
+        if (isStoredStateRef(applied.state) || isPartsReference(applied.state))
+          throw new TypeError('the state would consist of keys that Lockstep reserves');
         batch.state = applied.state;
         return { value: applied.result };
       },

@@ -123,6 +123,14 @@ describe('the members of a cluster', () => {
     for (const member of restarted) expect(await member.read('sum')).toEqual({ ...initial, ...fields });
   });
 
+  it('fail a command whose state would pass for a reference to stored data', async () => {
+    const machine = { ...sum, apply: (_state: unknown, state: unknown) => ({ state, result: null }) };
+    const [a] = await Promise.all(NAMES.map((name) => start(name, { machine })));
+    await expect(a.propose({ $lockstepPosition: 1, copy: 'x' })).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+    });
+  });
+
   it('can be removed, after which they no longer count for the quorum and cannot restart', async () => {
     const [a, b, c] = await Promise.all(NAMES.map((name) => start(name)));
     if (a === undefined || b === undefined || c === undefined) throw new Error('there are three');
