@@ -193,7 +193,7 @@ describe('the HTML report of a run in a browser', () => {
     expect(await page.locator('.checklist li').first().innerText()).toMatch(
       /✓\s+single leader\s+\d+ leaders? elected/,
     );
-    expect(await page.locator('.facts').innerText()).toContain('1 isolation, 1 crash');
+    expect(await page.locator('.facts').first().innerText()).toContain('1 isolation, 1 crash');
     const top = async (selector: string): Promise<number> =>
       (await page.locator(selector).boundingBox())?.y ?? NaN;
     expect(await top('canvas')).toBeLessThan(400);

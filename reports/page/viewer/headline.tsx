@@ -48,6 +48,7 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
         <Checklist run={shown} select={select} />
         <div class="context">
           <Facts run={shown} select={select} />
+          <MoreFacts run={shown} select={select} />
           <Findings run={shown} select={select} />
           <Peaks run={shown} select={select} />
           <Commands run={run} />
@@ -114,6 +115,7 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
       {hint !== undefined && <p class="sentence">Hint: {linked(hint)}</p>}
       <div class="context">
         <Facts run={shown} select={select} />
+        <MoreFacts run={shown} select={select} />
         <Findings run={shown} select={select} />
         <Peaks run={shown} select={select} />
         <Commands run={run} />
@@ -150,16 +152,29 @@ function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.
 /** Lists the injected faults and the clients' results. */
 function Facts({ run, select }: Linking): JSX.Element {
   const { features, injected, happened, clients } = run.run;
-  const facts = Object.entries({
-    Features: features,
-    Injected: injected,
-    Happened: happened,
-    Clients: clients?.join('; '),
-    ...run.run.facts,
-  });
+  const facts = { features, injected, happened, clients: clients?.join('; ') };
+  return <FactList facts={facts} run={run} select={select} />;
+}
+
+/** The other rows of the terminal's summary, collapsed so that the timeline stays on the first screen. */
+function MoreFacts({ run, select }: Linking): JSX.Element | null {
+  const { facts } = run.run;
+  return facts === undefined ? null : (
+    <details>
+      <summary>{capitalize(Object.keys(facts).join(', '))}</summary>
+      <FactList facts={facts} run={run} select={select} />
+    </details>
+  );
+}
+
+function FactList({
+  facts,
+  run,
+  select,
+}: Linking & { readonly facts: Readonly<Record<string, string | undefined>> }): JSX.Element {
   return (
     <dl class="facts">
-      {facts.flatMap(([name, text]) =>
+      {Object.entries(facts).flatMap(([name, text]) =>
         text === undefined
           ? []
           : [

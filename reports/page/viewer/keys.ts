@@ -36,7 +36,10 @@ export function listenToKeys(moment: NavigationState): () => void {
     if (isTyping(pressed)) return;
     const pane = PANES[key];
     if (pane !== undefined) {
-      document.querySelector<HTMLElement>(pane)?.focus();
+      const element = document.querySelector<HTMLElement>(pane);
+      // The timeline comes into view with the list.
+      element?.closest('.run')?.scrollIntoView();
+      element?.focus();
       pressed.preventDefault();
       return;
     }
