@@ -83,6 +83,7 @@ const LONG_TESTS = {
   'first-screen': ['dev/bench/first-screen/'],
   installed: ['dev/bundle/installed.', 'dev/released/installed.'],
   benchmarks: ['dev/documents/scripts.'],
+  manual: ['dev/documents/manual.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
   'known-bugs': ['dev/known-bugs/'],
@@ -361,6 +362,12 @@ export const LONG = [
   {
     ...goTests('installed', 'the cluster and each extension, in the package from its tarball and from git'),
     debian: DATABASES,
+  },
+  {
+    name: 'manual',
+    covers: "the manual's commands, files and scenarios in a new project, each with its exit code",
+    debian: DATABASES,
+    tasks: () => [longTestTask('long tests manual', longTestFiles('manual'))],
   },
   longTests('packages', 'the table of compatible packages, and the bugs found in published ones', [
     'table',

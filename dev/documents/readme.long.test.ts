@@ -16,7 +16,7 @@ it("the README's failure shrinks, replays and is fixed as described", () => {
       cwd,
       encoding: 'utf8',
     });
-  const [find = '', replay = ''] = commands.split('\n');
+  const [find = '', replay = ''] = commands.replace(/ +#.*/g, '').split('\n');
   const [, faults] = /shrinks (\d+) faults to one/.exec(readme) ?? [];
 
   const found = sim(find);
