@@ -18,8 +18,11 @@ export async function nextChange<T extends ProcessTypes>(
   lastStep: TraceEvent | null,
   yieldNow: YieldNow,
 ): Promise<TraceEvent | null> {
-  const read = lastStep?.n === last ? usedBy(lastStep, 'reads') : [];
-  if (lastStep === null || read.length === 0) return null;
+  if (lastStep?.n !== last) return null;
+  // A step that changes what it reads, as an increment does, has waited for no other write.
+  const written = usedBy(lastStep, 'changes');
+  const read = usedBy(lastStep, 'reads').filter((what) => !written.includes(what));
+  if (read.length === 0) return null;
   const { node } = lastStep;
   const changed = new Set<string>();
   let found: TraceEvent | null = null;
