@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { InvariantView } from '../../sim/checks/invariants/always.ts';
+import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
 import { valuesRead } from './property-reads.ts';
 
 /** Returns the fields that a report shows for an invariant that fails once all nodes have started with these states. */
@@ -53,5 +54,12 @@ it('shows the clock of each node whose clock an invariant has read', () => {
   expect(shownFor(states, hasExpired)).toEqual({
     ann: { 'its clock': expect.stringMatching(/^\d+$/) as unknown },
     bob: { until: '5' },
+  });
+});
+
+it('writes a clock as a time of the run beside a timestamp', () => {
+  const ann = { until: START_OF_RUN + 1500 };
+  expect(shownFor({ ann }, (world) => world.clock('ann') > (world.state('ann')?.until ?? 0))).toEqual({
+    ann: { until: '0:01.500000', 'its clock': expect.stringMatching(/^\d+:\d\d\.\d{6}$/) as unknown },
   });
 });

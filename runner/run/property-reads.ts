@@ -1,4 +1,5 @@
 import type { NodeFieldList } from '../../reports/index.ts';
+import { moment } from '../../sim/format/text/number-format.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 import type { Micros, ProcessTypes, PropertyFamily, Violation, WorldView } from '../../sim/index.ts';
 import { isInvariant } from '../../sim/checks/invariants/always.ts';
@@ -16,6 +17,8 @@ const LAST_VALUES = 3;
 
 /** The maximum length of a shown value. */
 const MAX_LENGTH = 60;
+
+const TIME_OF_RUN = /^\d+:\d\d\.\d{6}$/;
 
 /**
  * Evaluates a violated invariant once more, and returns what it reads of a node's state, by default that of the
@@ -94,9 +97,11 @@ export function valuesRead(
         textOf(valueAt(state, path)),
       ]),
     );
+    // The clock is written like the timestamps with which it is compared.
+    const hasTimes = Object.values(fields).some((text) => TIME_OF_RUN.test(text));
     return {
       node,
-      fields: { ...fields, ...(clock !== undefined && { 'its clock': textOf(clock) }) },
+      fields: { ...fields, ...(clock !== undefined && { 'its clock': (hasTimes ? moment : textOf)(clock) }) },
       details: {},
     };
   });
