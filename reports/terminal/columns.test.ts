@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { columns, facts, wrapped } from './columns.ts';
+import { columns, facts, wrapToLines, wrapped } from './columns.ts';
 import { plainPaint } from './paint.ts';
 
 const asIs = plainPaint.bold;
@@ -85,4 +85,11 @@ describe('facts', () => {
     expect(facts([['name', long]], asIs).length).toBe(2);
     expect(facts([['name', long]], asIs, 'copied')).toEqual([`  name  ${long}`]);
   });
+});
+
+it('wraps JSON that is wider than a line, so that its last fields stay', () => {
+  expect(wrapToLines(3, '{"node":0,"before":"unknown","after":"offline"}', 32)).toEqual([
+    '{"node":0,"before":"unknown",',
+    '"after":"offline"}',
+  ]);
 });

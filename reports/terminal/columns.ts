@@ -118,9 +118,10 @@ export function truncate(text: string, width: number): string {
         .trimEnd()}…`;
 }
 
-/** Wraps a text into at most `maxLines` lines, and truncates the last one if necessary. */
+/** Wraps a text into at most `maxLines` lines, and truncates the last one if necessary. JSON breaks after commas. */
 export function wrapToLines(maxLines: number, text: string, width: number): string[] {
-  const lines = wrapped(text, width);
+  const part = new RegExp(`.{1,${width}}$|.{1,${width - 1}},|.+`, 'gu');
+  const lines = wrapped(text, width).flatMap((line) => line.match(part) ?? line);
   const shown =
     lines.length > maxLines ? [...lines.slice(0, maxLines - 1), lines.slice(maxLines - 1).join(' ')] : lines;
   return shown.map((line) => truncate(line, width));
