@@ -131,10 +131,15 @@ describe('the faults and requests of a shrunk plan', () => {
     ]);
   });
 
+  it('count the skipped faults of a group', () => {
+    const faults = [1, 2, 3, 4].map((t) => fault(t, full, ...(t === 2 ? [{ skipped: 'no effect' }] : [])));
+    expect(stepsOf([...faults, last])[0]).toContain('4 × fill the disk of server (1 skipped); the last');
+  });
+
   it('give the outcome of the last one in a group', () => {
     const load = [1, 2, 3, 4].map((id) => asked(id, 'cid', id, 'put', { respond: id, body: 'error' }));
     expect(stepsOf([...load, last])[0]).toBe(
-      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error (4 of them end so)',
+      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error (the same for 4 of 4)',
     );
   });
 

@@ -25,6 +25,8 @@ interface Item {
   readonly label: string;
   /** The item's response, or the messages that it has dropped. */
   readonly outcome: string | undefined;
+  /** Whether the item is a fault that had no effect. */
+  readonly isSkipped: boolean;
   /** The kind of a fault, or `request`. */
   readonly kind: string;
   readonly nodes: readonly string[];
@@ -91,7 +93,7 @@ export function withPlan(
     const nodes = fault === undefined ? [node ?? []].flat() : nodesOfFault(fault);
     const kind = fault === undefined ? 'request' : faultKey(fault);
     const step = { ...base, ...fired, words, planned: label, ...(fault && ({ isFault: true } as const)) };
-    return { step, label, outcome, kind, nodes, own };
+    return { step, label, outcome, isSkipped: skipped.length > 0, kind, nodes, own };
   });
   const single = items.filter(({ own }) => own && (own.node !== null || own.isEvidence)).slice(-UNGROUPED);
   const groups = grouped(
@@ -163,8 +165,12 @@ function stepOfGroup(group: Group): ChainStep {
   const resultOf = ({ outcome }: Item): string | undefined => outcome?.replace(/^after .*? (?=returns)/, '');
   const alike = group.filter((item) => item !== last && resultOf(item) === resultOf(last)).length;
   const outcome =
-    last.outcome === undefined ? '' : ` ${last.outcome}${alike > 0 ? ` (${alike + 1} of them end so)` : ''}`;
-  const words = `${planned}; the last at ${moment(last.step.at)}${outcome}`;
+    last.outcome === undefined
+      ? ''
+      : ` ${last.outcome}${alike > 0 ? ` (the same for ${alike + 1} of ${group.length})` : ''}`;
+  // The summary counts only the faults that took effect.
+  const skipped = last.isSkipped ? 0 : group.filter(({ isSkipped }) => isSkipped).length;
+  const words = `${planned}${skipped > 0 ? ` (${skipped} skipped)` : ''}; the last at ${moment(last.step.at)}${outcome}`;
   return {
     n,
     at,
