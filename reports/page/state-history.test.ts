@@ -42,6 +42,14 @@ it('tracks scalars, lists and objects as they are added and removed', () => {
   ).toEqual(['{a: 1, b: x}', '{a: -5}', '{a: [1, 2, 3]}', '{a: [1, 9]}', null, '{a: null}']);
 });
 
+it('shows only the entries of a shared array that belong to a Raft log', () => {
+  const log = (length: number) => ({ baseIndex: 0, entries: [7, 8], length });
+  expect(shown([log(1), log(2)])).toEqual([
+    '{baseIndex: 0, entries: [7], length: 1}',
+    '{baseIndex: 0, entries: [7, 8], length: 2}',
+  ]);
+});
+
 it('detects items that were appended to a list in place', () => {
   const list = [1];
   const first = { list };

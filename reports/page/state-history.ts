@@ -143,7 +143,7 @@ export class StateHistory {
     }
     if (items !== null) this.putItems(branch, version, items, isSame ? branch.length : 0, depth + 1);
     else if (value instanceof Map) this.putFields(branch, version, fieldsOf(value), depth + 1);
-    else this.putFields(branch, version, value as Readonly<Record<string, unknown>>, depth + 1);
+    else this.putFields(branch, version, withoutForeignEntries(value), depth + 1);
     branch.last = value;
   }
 
@@ -205,6 +205,21 @@ function listOf(value: object): ArrayLike<unknown> | null {
   if (Array.isArray(value)) return value as readonly unknown[];
   if (value instanceof Set) return [...(value as ReadonlySet<unknown>)];
   return ArrayBuffer.isView(value) && !(value instanceof DataView) ? (value as Uint8Array) : null;
+}
+
+/**
+ * A Raft log is a view of the first `length` items of an array that it shares. Any further ones have been truncated, or
+ * belong to another log, such as that of an earlier run with the same initial state.
+ */
+function withoutForeignEntries(value: object): Readonly<Record<string, unknown>> {
+  const fields = value as Readonly<Record<string, unknown>>;
+  const { entries, length } = fields;
+  return 'baseIndex' in fields &&
+    Array.isArray(entries) &&
+    typeof length === 'number' &&
+    length < entries.length
+    ? { ...fields, entries: entries.slice(0, length) }
+    : fields;
 }
 
 /** Whether a list has enough bytes of characters in a row to hold a secret. */
