@@ -26,6 +26,8 @@ it.each([
   [{ words: 'HEA' }, [1, 2]],
   [{ words: '(all' }, [2]],
   [{ words: 'ann check' }, [1]],
+  [{ words: 'from ann' }, [3, 4]],
+  [{ words: '"from ann"' }, [3]],
 ])('lists for %j the events %j', (filter, events) => {
   expect([...filteredEvents(run, { ...NO_FILTER, ...filter })]).toEqual(events);
 });

@@ -26,6 +26,9 @@ const INDEXES = new WeakMap<DecodedRun, SearchIndex>();
 /** How well a text matches a word. */
 const [ABSENT, PART, WHOLE] = [0, 1, 2];
 
+/** A phrase in quotes, or else a word. Quotes around one word belong to it, as in JSON. */
+const TERM = /"([^"\s]+\s[^"]*)"?|(\S+)/g;
+
 const WORD_CHARACTER = /[\p{L}\d]/u;
 
 /** Returns the numbers of the events that meet a filter, ascending. It runs at each key press, on up to millions of events. */
@@ -44,7 +47,7 @@ export function filteredEvents(run: DecodedRun, filter: EventFilter): Int32Array
   let events: Int32Array = found.subarray(0, count);
   for (const [chosen, names, column] of choices)
     if (chosen !== '') events = narrow(events, column, names.includes(chosen) ? names.indexOf(chosen) : NaN);
-  for (const word of filter.words.toLowerCase().split(/\s+/))
+  for (const [, phrase, word = phrase ?? ''] of filter.words.toLowerCase().matchAll(TERM))
     if (word !== '') events = narrow(events, eventsWith(run, word), 1);
   return events;
 }
