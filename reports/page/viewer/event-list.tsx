@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count, formatCount, moment } from '../../../sim/format/text/number-format.ts';
+import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { filteredEvents, searchIndexOf } from '../event-filter.ts';
 import type { EventFilter } from '../event-filter.ts';
@@ -63,14 +64,16 @@ export function EventList({ run, filter, selected, change }: List): JSX.Element 
     Home: 0,
     End: found.length - 1,
   };
+  // The entry of a missed deadline is listed, but is no event.
+  const total = found.length - Number((found.at(-1) ?? 0) > simulatedEvents(run));
   const first = Math.max(0, Math.min(Math.floor(top / ROW), found.length) - ABOVE);
   return (
     <section class="events" aria-labelledby="events-title">
       <header>
         <h2 id="events-title">Events</h2>
         <output>
-          {isListed && `${count(position + 1)} of `}
-          {formatCount(found.length, 'event')}
+          {isListed && position < total && `${count(position + 1)} of `}
+          {formatCount(total, 'event')}
         </output>
         <EventFilters
           run={run}

@@ -118,7 +118,7 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
         <MoreFacts run={shown} select={select} />
         <Findings run={shown} select={select} />
         <Peaks run={shown} select={select} />
-        <Commands run={run} />
+        <Commands run={{ ...run, rerun: (runs.get('found') ?? shown).run.rerun }} />
       </div>
     </header>
   );
@@ -151,8 +151,10 @@ function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.
 
 /** Lists the injected faults and the clients' results. */
 function Facts({ run, select }: Linking): JSX.Element {
-  const { features, injected, happened, clients } = run.run;
-  const facts = { features, injected, happened, clients: clients?.join('; ') };
+  const { features, injected, happened, clients, violation } = run.run;
+  // Requests that are pending at a violation are neither served nor failed.
+  const requests = violation === null ? 'clients' : 'finished requests';
+  const facts = { features, injected, happened, [requests]: clients?.join('; ') };
   return <FactList facts={facts} run={run} select={select} />;
 }
 
@@ -237,7 +239,7 @@ function whenFound(run: DecodedRun): string {
   return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${formatCount(simulatedEvents(run), 'event')}`;
 }
 
-/** Shows the command that replays a run's trace, and the one that repeats it from its seed, which has its settings. */
+/** Shows the command that replays a run's trace, and the one that repeats the headline's seed, which has its settings. */
 function Commands({ run: { replay, rerun } }: { readonly run: PageRun }): JSX.Element {
   return <>{[...new Set([replay, rerun])].map((text) => text && <Command key={text} text={text} />)}</>;
 }
