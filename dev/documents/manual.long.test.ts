@@ -65,8 +65,9 @@ function follow(page: string, plan: PagePlan): void {
         ...(parse(text) as object),
       };
       reader.save(`${scenario.name}.yaml`, stringify(scenario));
+      const lockstep = 'upgradeFrom' in scenario ? 'npm run sim --' : 'npx lockstep';
       run(
-        `npx lockstep --scenario ./${scenario.name}.yaml --no-shrink # exit code ${failing[scenario.name] ?? 0}`,
+        `${lockstep} --scenario ./${scenario.name}.yaml --no-shrink # exit code ${failing[scenario.name] ?? 0}`,
       );
     }
   }

@@ -55,7 +55,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     after: [
       'npx lockstep init',
       `cp ${PACKAGE}/examples/run-spec.ts .`,
-      'npx vitest run ring',
+      'npx vitest run ring # exit code 1',
       'npx vitest run lockstep/tickets # exit code 1',
     ],
     elsewhere: [[/--queue/, 'runner/campaign/queue/queue-processes.long.test.ts']],
@@ -92,7 +92,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
   },
   'docs/your-code/programs.md': {
     seeds: 100,
-    after: [`cp -n ${PACKAGE}/examples/lock-service/*.ts .`, 'npx vitest run'],
+    after: [`cp ${PACKAGE}/examples/lock-service/*.ts .`, 'npx vitest run'],
   },
   'docs/your-code/secrets.md': { scenario: null },
   'docs/your-code/systems.md': { seeds: 100, failing: { 'duplicated-token': 1 } },
