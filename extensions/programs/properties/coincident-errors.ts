@@ -24,9 +24,9 @@ export function coincidentErrors(): RunObserver<ProcessTypes> {
           onFault: () => void (hasFault = true),
           ...trackOperations(view, (operation) => () => {
             const { status = 0 } = Object(operation.response) as HttpResponse;
-            const { node, requestedAt } = operation;
+            const { requestedAt } = operation;
             if (status < 500 || !hasFault || isFound || faults.hasSeenFailure(operation)) return;
-            isFound = view.now - requestedAt < MIN_TIMEOUT || faults.endFor(node) < requestedAt;
+            isFound = view.now - requestedAt < MIN_TIMEOUT || faults.endFor(operation) < requestedAt;
           }),
         };
       },

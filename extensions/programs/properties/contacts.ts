@@ -30,6 +30,16 @@ export class Contacts {
     return called;
   }
 
+  /** Returns some nodes and all that are linked to them, except through one of `ends`, which are left out. */
+  around(nodes: Iterable<NodeIndex>, ends: ReadonlySet<NodeIndex>): ReadonlySet<NodeIndex> {
+    const found = new Set(nodes);
+    for (const each of found) {
+      const callers = this.callees.flatMap((callees, caller) => (callees.has(each) ? caller : []));
+      for (const other of [...(this.callees[each] ?? []), ...callers]) if (!ends.has(other)) found.add(other);
+    }
+    return found;
+  }
+
   private rootOf(node: NodeIndex): NodeIndex {
     const parent = this.parents[node];
     return parent === undefined ? node : this.rootOf(parent);

@@ -1,3 +1,4 @@
+import { SECOND } from '../../../sim/index.ts';
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { programOf } from '../runtime/program-states.ts';
@@ -5,11 +6,15 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import type { Contacts } from './contacts.ts';
 import { ProgramFaultPeriods } from './program-fault-periods.ts';
-import { halfOpenConnections, runningPrograms } from './running-nodes.ts';
+import { SETTLING_TIME } from './ready-made/fault-aftermath.ts';
+import { halfOpenConnections, isHttpClient, openSessions, runningPrograms } from './running-nodes.ts';
 import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 
 /** The keys of the faults that send a program its signal. */
 const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
+
+/** A shutdown that still waits for a server this long after its signal is being held up. */
+const MIN_WAIT = SECOND;
 
 /** Finds out whether another fault is in effect on a program between its signal and its exit. */
 export class DisturbedShutdowns implements Monitor<ProcessTypes> {
@@ -17,8 +22,14 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly periods: ProgramFaultPeriods;
   private readonly contacts: Contacts;
-  /** When each node's program was last seen to fail to reach a server, or to be held up by a damaged connection. */
+  /** The nodes that only send the plan's requests. */
+  private readonly clients = new Set<NodeIndex>();
+  /** When each node's program was last seen to be held up by a damaged connection. */
   private readonly heldUpAt = new Map<NodeIndex, Micros>();
+  /** When each node's program has last failed to reach a server. */
+  private readonly unreachedAt = new Map<NodeIndex, Micros>();
+  /** Until when each node's shutdown has awaited a server's response. It is infinite while it does. */
+  private readonly waitedUntil = new Map<NodeIndex, Micros>();
   /** When each mock has last injected a fault. */
   private readonly mockFaults = new Map<NodeIndex, Micros>();
 
@@ -31,7 +42,11 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
 
   onNote(node: NodeIndex, note: unknown): void {
     if (isServiceFault(note)) this.mockFaults.set(node, this.view.now);
-    else if ((note as UnreachedNote | null)?.kind === 'unreached') this.heldUpAt.set(node, this.view.now);
+    else if ((note as UnreachedNote | null)?.kind === 'unreached') this.unreachedAt.set(node, this.view.now);
+  }
+
+  onRequest(node: NodeIndex): void {
+    if (isHttpClient(programOf(this.view.state(node)))) this.clients.add(node);
   }
 
   /** An exit closes the connections, so they are inspected after each step of the shutdown. */
@@ -39,16 +54,32 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     const program = this.periods.all.length === 0 ? undefined : programOf(this.view.state(node));
     if (program === undefined || program.termination.signalledAt === null || program.hasTerminated) return;
     if (this.hasDamagedConnection(node, program)) this.heldUpAt.set(node, this.view.now);
+    if (
+      program.kernel.ports.established.some(({ side, awaitsResponse }) => side === 'client' && awaitsResponse)
+    )
+      this.waitedUntil.set(node, Infinity);
+    else if (this.waitedUntil.get(node) === Infinity) this.waitedUntil.set(node, this.view.now);
   }
 
   isDisturbed(node: NodeIndex, signalledAt: Micros): boolean {
     const { view, contacts } = this;
     const ownSignals = STOPPING_KEYS.map((key) => `${key} ${view.name(node)}`);
+    const hasFault = (since: Micros, isAmong: (other: NodeIndex) => boolean): boolean =>
+      this.periods.touching(isAmong).some(({ name, until }) => until >= since && !ownSignals.includes(name));
+    if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
+    if (hasFault(signalledAt, (other) => contacts.mayNeed(node, other))) return true;
+    const isStalled =
+      (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt ||
+      Math.min(this.waitedUntil.get(node) ?? -Infinity, view.now) >= signalledAt + MIN_WAIT;
+    if (!isStalled) return false;
+    // A server may still be recovering, or keep a lock for another program that a fault has hit.
+    const linked = contacts.around([node], this.clients);
     return (
-      (this.heldUpAt.get(node) ?? -Infinity) >= signalledAt ||
-      this.periods
-        .touching((other) => contacts.mayNeed(node, other))
-        .some(({ name, until }) => until >= signalledAt && !ownSignals.includes(name))
+      hasFault(signalledAt - SETTLING_TIME, (other) => linked.has(other)) ||
+      openSessions(view).some(
+        ({ database, session, isOrphaned }) =>
+          isOrphaned && (session.isInTransaction || session.hasSessionState) && linked.has(database),
+      )
     );
   }
 
@@ -64,8 +95,10 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
         ({ kernel }) => isNeeded(kernel.self) && kernel.ports.peersInBackoff.some(isNeeded),
       ) ||
       (endOfSilence(view, node) > view.now && awaitsSilence(view, node)) ||
-      // The other end of these has vanished in a power loss.
-      halfOpenConnections(view, program, 'server').some(({ peer }) => view.starts(peer) > 1) ||
+      // The other end of these has vanished in a power loss. A server that has responded can close its end.
+      halfOpenConnections(view, program, 'server').some(
+        ({ peer, awaitsResponse }) => !awaitsResponse && view.starts(peer) > 1,
+      ) ||
       halfOpenConnections(view, program).some(
         ({ peer, awaitsResponse }) => awaitsResponse && view.starts(peer) > 1,
       ) ||

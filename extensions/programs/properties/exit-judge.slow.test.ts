@@ -176,3 +176,58 @@ it.each([
   });
   expect(run.violation?.property).toBe(property);
 });
+
+const STOP = { at: 15 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } } as const;
+
+/** Runs `app`, which executes `handler` on SIGTERM, beside `replica`. Both have a connection to `locks`, which never responds. */
+function stoppedBeside(handler: string, fault: Fault | null, machine?: string) {
+  const text = `import net from 'node:net';
+    let socket;
+    process.on('SIGTERM', () => { ${handler}; ${FORCED_EXIT} });
+    setInterval(() => {}, 60_000);
+    setTimeout(() => (socket = net.connect(80, 'locks').on('error', () => {})), 1000);`;
+  const nodes = {
+    app: programWith(text),
+    replica: programWith(text),
+    locks: programWith(
+      "import net from 'node:net'; net.createServer((s) => s.on('error', () => {})).listen(80);",
+    ),
+    other: programWith('setInterval(() => {}, 60_000);', machine === undefined ? {} : { machine }),
+  };
+  return observedRun(defineSystem({ nodes, duration: 40 * SECOND }), {
+    faults: [...(fault === null ? [] : [{ at: 5 * SECOND, fault }]), STOP],
+  });
+}
+
+const LOCK = "socket.write('lock')";
+const REFUSED = "net.connect(81, 'locks').on('error', () => {})";
+
+it.each([
+  ['waits for a server that a paused replica uses', undefined, LOCK, pauseOf('replica')],
+  ['waits for a server without another fault', 'no-crash', LOCK, null],
+  ['waits for nothing while a replica is paused', 'no-crash', '', pauseOf('replica')],
+  ['is refused by a server after its fault', undefined, REFUSED, pauseOf('locks', 5)],
+  ['is refused by a server without another fault', 'no-crash', REFUSED, null],
+])('judges a failed shutdown that %s', async (_name, property, handler, fault) => {
+  expect((await stoppedBeside(handler, fault)).violation?.property).toBe(property);
+});
+
+it("does not excuse a shutdown by a fault of a program that shares only others' files", async () => {
+  expect((await stoppedBeside('', pauseOf('other'), 'host')).violation?.property).toBe('no-crash');
+});
+
+it.each([
+  ['has responded to', 'no-crash', "socket.write('!')"],
+  ['is still reading from', undefined, ''],
+])('judges a failed shutdown of a server that %s a vanished client', async (_name, property, response) => {
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${FORCED_EXIT} });
+    net.createServer((socket) => socket.on('data', () => { ${response} })).listen(80);`);
+  const client = programWith(`import net from 'node:net';
+    setInterval(() => {}, 60_000);
+    setTimeout(() => net.connect(80, 'app').on('error', () => {}).write('?'), 1000);`);
+  const run = await observedRun(defineSystem({ nodes: { app, client }, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'client', for: SECOND } }, STOP],
+  });
+  expect(run.violation?.property).toBe(property);
+});

@@ -8,7 +8,7 @@ import { runningPrograms } from './running-nodes.ts';
 /** Records when the faults of a system of programs were active, including those that its mocks inject. */
 export class ProgramFaultPeriods extends FaultPeriods {
   private readonly world: WorldView<ProcessTypes>;
-  private hasSharedFiles = false;
+  private readonly sharingFiles = new Set<NodeIndex>();
 
   constructor(view: WorldView<ProcessTypes>) {
     super(view, { ...ANY_CLIENT, runsAfter, faultIn: serviceFaultIn });
@@ -17,14 +17,15 @@ export class ProgramFaultPeriods extends FaultPeriods {
 
   override onFault(fault: Fault, ended: boolean): void {
     super.onFault(fault, ended);
-    this.hasSharedFiles ||= runningPrograms(this.world).some(({ kernel }) => kernel.sharesFiles);
+    for (const { kernel } of runningPrograms(this.world))
+      if (kernel.sharesFiles) this.sharingFiles.add(kernel.self);
   }
 
-  /** Returns the faults that hit one of some nodes, or separate two of them. A shared machine or disk can pass any fault on. */
+  /** Returns the faults that hit one of some nodes, or separate two of them. Programs that share files pass faults on to each other. */
   touching(isAmong: (node: NodeIndex) => boolean): readonly FaultPeriod[] {
-    const { world } = this;
-    if (this.hasSharedFiles) return this.all;
+    const { world, sharingFiles } = this;
     const nodes = Array.from({ length: world.nodeCount }, (_, node) => node).filter(isAmong);
+    if (nodes.some((node) => sharingFiles.has(node))) nodes.push(...sharingFiles);
     const names = new Set(nodes.map((node) => world.name(node)));
     return this.all.filter(
       ({ sides }) =>

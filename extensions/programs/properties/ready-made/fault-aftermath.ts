@@ -14,6 +14,8 @@ import type { Operation } from './operations.ts';
 /** The time after a fault in which reconnects, retries and backlogs explain errors. It is the default quiet period. */
 export const SETTLING_TIME = 30 * SECOND;
 
+type SentRequest = Pick<Operation, 'node' | 'requestedAt'>;
+
 /** Follows the faults of a run and their consequences, to tell which errors they can explain. */
 export class FaultAftermath implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
@@ -23,6 +25,8 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
   private readonly contacts = new Contacts();
   /** The nodes that only send the plan's requests. */
   private readonly clients = new Set<NodeIndex>();
+  /** By client, when it has last sent something to each server. */
+  private readonly sentAt = new Map<NodeIndex, Map<NodeIndex, Micros>>();
   /** By node, the end of the consequences that have no period: its own restarts, and the loss of its disk, which is final. */
   private readonly disturbedUntil = new Map<NodeIndex, Micros>();
   /** When each node has last found that the server of one of its connections was gone. */
@@ -36,12 +40,13 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
     this.parts = [this.periods];
   }
 
-  /** The time at which the last fault that can affect a node's requests has ended. It is in the future while one lasts. */
-  endFor(node: NodeIndex): Micros {
+  /** The time at which the last fault that can affect a request has ended. It is in the future while one lasts. */
+  endFor(request: SentRequest): Micros {
     const { view, contacts, clients } = this;
+    const { node } = request;
     // A worker may hold a lock that the request needs. Another client holds nothing.
-    const matters = (other: NodeIndex): boolean =>
-      other === node || (contacts.areLinked(node, other) && !clients.has(other));
+    const linked = contacts.around(this.serversOf(request), clients);
+    const matters = (other: NodeIndex): boolean => other === node || linked.has(other);
     return this.periods
       .touching(matters)
       .reduce(
@@ -51,13 +56,16 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
   }
 
   /** Whether a fault explains that a request has just failed. A pool may hand out a dead connection at any later time. */
-  explains({ node, requestedAt }: Pick<Operation, 'node' | 'requestedAt'>): boolean {
-    return requestedAt < this.endFor(node) + SETTLING_TIME || requestedAt <= this.behind(node, this.resetAt);
+  explains(request: SentRequest): boolean {
+    const { requestedAt } = request;
+    return (
+      requestedAt < this.endFor(request) + SETTLING_TIME || requestedAt <= this.behind(request, this.resetAt)
+    );
   }
 
   /** Whether a connection or a mock has failed since a request was sent, at one of the nodes that it may have reached. */
-  hasSeenFailure({ node, requestedAt }: Pick<Operation, 'node' | 'requestedAt'>): boolean {
-    return requestedAt <= Math.max(this.behind(node, this.resetAt), this.behind(node, this.failedAt));
+  hasSeenFailure(request: SentRequest): boolean {
+    return [this.resetAt, this.failedAt].some((times) => request.requestedAt <= this.behind(request, times));
   }
 
   onFault(fault: Fault): void {
@@ -83,6 +91,9 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
 
   onSend(from: NodeIndex, to: NodeIndex): void {
     this.contacts.add(from, to);
+    if (!this.clients.has(from)) return;
+    const times = this.sentAt.get(from) ?? new Map<NodeIndex, Micros>();
+    this.sentAt.set(from, times.set(to, this.view.now));
   }
 
   onDeliver(_from: NodeIndex, to: NodeIndex, payload: unknown): void {
@@ -90,9 +101,18 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
       this.resetAt.set(to, this.view.now);
   }
 
-  /** The latest of the times of a node and of those that its requests may reach. */
-  private behind(node: NodeIndex, times: ReadonlyMap<NodeIndex, Micros>): Micros {
-    return latestOf(times, (other) => this.contacts.mayNeed(node, other));
+  /** The nodes at which a request may have arrived first: those to which its client has sent something since, or its own. */
+  private serversOf({ node, requestedAt }: SentRequest): readonly NodeIndex[] {
+    const used = [...(this.sentAt.get(node) ?? [])].flatMap(([to, at]) => (at >= requestedAt ? to : []));
+    return used.length > 0 ? used : [node];
+  }
+
+  /** The latest of the times of a request's node and of those that it may have reached. */
+  private behind(request: SentRequest, times: ReadonlyMap<NodeIndex, Micros>): Micros {
+    const servers = this.serversOf(request);
+    const isReached = (other: NodeIndex): boolean =>
+      !this.clients.has(other) && servers.some((server) => this.contacts.mayNeed(server, other));
+    return latestOf(times, (other) => other === request.node || isReached(other));
   }
 }
 

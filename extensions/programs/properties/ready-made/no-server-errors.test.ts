@@ -69,6 +69,17 @@ it.each([
   expect(world.exchange(ANN, { url: '/' }, { status: 500 }).undecided).toHaveLength(undecided);
 });
 
+it.each([
+  ['its own server', DB, 0],
+  ['another server of its client', BOB, 1],
+])('decides on an error while %s is paused', (_name, server, undecided) => {
+  const world = connected().emit('onSend', ANN, BOB);
+  Object.assign(world.start(ANN), { invocation: { file: '/client.js' }, loader: null });
+  const respond = world.emit('onFault', PAUSE).at(1).request(ANN, { url: '/' });
+  world.emit('onSend', ANN, server);
+  expect(respond({ status: 500 }).end().undecided).toHaveLength(undecided);
+});
+
 it('does not excuse a late error by the dead connection of a node that the request does not reach', () => {
   const world = afterPause().at(20).exchange(ANN, { url: '/' }, { status: 200 });
   const respond = world.at(60).request(ANN, { url: '/' });

@@ -89,7 +89,7 @@ export function serverErrorMonitor(
       servedAt.set(route, operation.requestedAt);
       while (earlier.pop() !== undefined) report.excuse?.(ID, AFTER_A_FAULT);
     } else if (faults.explains(operation)) report.excuse?.(ID, AFTER_A_FAULT);
-    else if ((servedAt.get(route) ?? -Infinity) >= faults.endFor(operation.node))
+    else if ((servedAt.get(route) ?? -Infinity) >= faults.endFor(operation))
       leaveUndecided(LONG_AFTER_FAULTS, operation);
     else {
       earlier.push(operation);
