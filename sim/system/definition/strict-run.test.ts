@@ -63,6 +63,19 @@ it('names the sender of a typed array that has changed on its way', () => {
   );
 });
 
+it('finds a changed message at a node whose large state is seldom compared', () => {
+  const start = (self: number, ...values: unknown[]) => {
+    const message = { word: 'ping', n: 0, bytes: new Uint8Array(2) };
+    if (self === 0) (values.at(-1) as Outbox<ProcessTypes>).send(1, message);
+    return Array.from({ length: 1000 }, () => ({}));
+  };
+  const step = (state: object, { message }: { message: { bytes: Uint8Array } }) => (
+    message.bytes.fill(1),
+    state
+  );
+  expect(() => runOn(['a', 'b'], { timers: [], start, step })).toThrow('A typed array from a');
+});
+
 it('reads a growing state with typed arrays a few times for each step, and still finds a change', () => {
   let reads = 0;
   const entry = () => {

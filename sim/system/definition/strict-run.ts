@@ -69,20 +69,27 @@ function strictProcess<T extends ProcessTypes>(
 ): NamedProcess<T> {
   const frozen = <V>(value: V): V => freeze.of(value, node);
   let stepsToSkip = 0;
-  const checkBytes = (values: object, when: () => string): void => {
-    if ((stepsToSkip -= 1) >= 0) return;
+  /** Throws if a typed array in the values has changed. Returns the cost of the comparison. */
+  const checkBytes = (values: object, when: () => string): number => {
     const { changedFrom, cost } = freeze.compareBytes(values);
     if (changedFrom !== null) throw changedBytesError(changedFrom, `${node} ${when()}`);
-    stepsToSkip = Math.floor(cost / COMPARED_PER_STEP);
+    return cost;
   };
-  /** Runs a step with the purity checks. `when` describes the event for error messages, and `given` has its arguments. */
-  const runChecked = (when: () => string, given: unknown, step: () => T['State']): T['State'] => {
+  /** Runs a step with the purity checks. `when` describes the event for error messages. */
+  const runChecked = (
+    when: () => string,
+    [before, input]: readonly unknown[],
+    step: () => T['State'],
+  ): T['State'] => {
     const found: { call: ImpureCall | null } = { call: null };
     try {
       const state = observe(step, (call) => {
         found.call ??= call;
       });
-      checkBytes([given, state], when);
+      // No later step sees this input, so it is always compared.
+      checkBytes([input], when);
+      if ((stepsToSkip -= 1) < 0)
+        stepsToSkip = Math.floor(checkBytes([before, state], when) / COMPARED_PER_STEP);
       if (found.call === null) return frozen(state);
     } catch (error) {
       if (isFrozenWrite(error)) throw mutationError(node, when(), error);
@@ -95,7 +102,7 @@ function strictProcess<T extends ProcessTypes>(
     start: (self, disk, incarnation, now, out) =>
       runChecked(
         () => 'starts',
-        disk,
+        [undefined, disk],
         () => process.start(self, frozen(disk), incarnation, now, new FreezingOutbox(out, frozen)),
       ),
     step: (state, input, now, out) =>
