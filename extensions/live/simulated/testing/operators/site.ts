@@ -165,7 +165,10 @@ export class Site {
     if (!this.isWanted(host)) return;
     const { wanted } = this;
     const hasYielded = reason.includes('holds a second cluster') && wanted.origin === 'founded alone';
-    if (hasYielded) wanted.yielded = host.service.name;
+    if (hasYielded) {
+      wanted.yielded = host.service.name;
+      for (const { listed } of this.clusters) listed.clear();
+    }
     const isCopy = reason.includes('lacks writes') && isOlderCopy(host.folder);
     const isExpected = hasYielded || isCopy || reason.includes('was removed');
     const history = this.clusters
