@@ -64,6 +64,10 @@ interface ModuleRecord extends ModuleLocation {
     readonly object: Namespace;
   }[];
   status: 'linked' | 'evaluating' | 'evaluated';
+  /** The number of modules whose evaluation had begun before this one's. */
+  order: number;
+  /** A module of the same import cycle whose evaluation has begun earlier, or null. */
+  earlierInCycle: ModuleRecord | null;
   getters: readonly Getter[] | null;
   /** Runs the statements of an instantiated module. */
   run: (() => unknown) | null;
@@ -98,6 +102,11 @@ function declarersOf(
   );
 }
 
+/** The first module of an import cycle, which finishes last. A module outside all cycles is its own root. */
+function cycleRootOf(record: ModuleRecord): ModuleRecord {
+  return record.earlierInCycle === null ? record : cycleRootOf(record.earlierInCycle);
+}
+
 /** A module whose evaluation has begun. */
 export interface Evaluation {
   readonly namespace: Namespace;
@@ -109,6 +118,7 @@ export interface Evaluation {
 export class EsModules {
   private readonly host: ModuleHost;
   private readonly records = new Map<string, ModuleRecord>();
+  private evaluations = 0;
 
   constructor(host: ModuleHost) {
     this.host = host;
@@ -174,6 +184,8 @@ export class EsModules {
       namespace: newNamespace(),
       edges: [],
       status: 'linked',
+      order: 0,
+      earlierInCycle: null,
       getters: null,
       run: null,
       pending: null,
@@ -275,8 +287,13 @@ export class EsModules {
    */
   private evaluate(record: ModuleRecord): Promise<void> | null {
     if (record.failure !== null) throw record.failure.error;
-    if (record.status !== 'linked') return record.pending;
+    if (record.status !== 'linked') {
+      // An importer outside a cycle waits for the whole cycle.
+      const root = cycleRootOf(record);
+      return root.status === 'evaluating' ? record.pending : root.pending;
+    }
     record.status = 'evaluating';
+    record.order = this.evaluations++;
     try {
       const waits = this.evaluateImports(record);
       const result =
@@ -296,6 +313,9 @@ export class EsModules {
     for (const { entry, target, object } of record.edges) {
       const pending = this.evaluate(target);
       if (pending !== null) waits.push(pending);
+      const root = cycleRootOf(target);
+      if (root.status === 'evaluating' && root.order < cycleRootOf(record).order)
+        cycleRootOf(record).earlierInCycle = root;
       if (target.code === null)
         fillImported(
           object,

@@ -50,6 +50,22 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
     'slow.mjs': `console.log('slow begins'); export const value = await new Promise((done) => setTimeout(done, 5, 1));`,
     'quick.mjs': `console.log('quick');`,
   },
+  'top-level await in a cycle, whose importers wait for all of it': {
+    'main.mjs': `import './a.mjs'; import './outside.mjs'; console.log('main');`,
+    'a.mjs': `import './b.mjs'; import './sibling.mjs'; await new Promise((done) => setTimeout(done, 5)); console.log('a');`,
+    'b.mjs': `import './c.mjs'; console.log('b');`,
+    'c.mjs': `import './b.mjs'; import './a.mjs'; console.log('c');`,
+    'sibling.mjs': `import './c.mjs'; console.log('sibling');`,
+    'outside.mjs': `import './c.mjs'; console.log('outside');`,
+  },
+  'an assignment to a global, but not to a variable of its name': {
+    'main.mjs': `import { read } from './reader.cjs'; import './shadows.mjs'; console.log(read())
+      fetch = () => 'own'
+      console.log(read(), fetch())`,
+    'reader.cjs': `exports.read = () => [fetch.length, typeof URL, typeof Map].join(); URL = 1`,
+    'shadows.mjs': `export let Map; Map = 1; export default function fetch() {} fetch = 2; ((Set) => (Set = 3))();
+      console.log(typeof URL, typeof Set);`,
+  },
   'CommonJS from ES modules, and the reverse': {
     'main.mjs': `import whole, { named } from './a.cjs'; import * as star from './star.mjs'; import { createRequire } from 'node:module';
       import data from './data.json' with { type: 'json' }; ${FAILURE}

@@ -28,6 +28,8 @@ function namesInPattern(pattern: Pattern | null | undefined): string[] {
 /** The variables that a statement declares directly. */
 export function namesDeclaredBy(node: AnyNode | null | undefined): string[] {
   if (node?.type === 'VariableDeclaration') return node.declarations.flatMap(({ id }) => namesInPattern(id));
+  if (node?.type === 'ExportNamedDeclaration' || node?.type === 'ExportDefaultDeclaration')
+    return namesDeclaredBy(node.declaration);
   const isNamed = node?.type === 'FunctionDeclaration' || node?.type === 'ClassDeclaration';
   return isNamed ? namesInPattern(node.id) : [];
 }

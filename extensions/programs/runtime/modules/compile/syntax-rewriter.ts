@@ -16,6 +16,8 @@ const PER_PROGRAM =
 interface Scope {
   /** The replacement of each name that no inner declaration shadows. */
   readonly bindings: ReadonlyMap<string, string>;
+  /** The names of globals that a declaration shadows, or null if not all enclosing declarations are known. */
+  readonly shadowedGlobals: readonly string[] | null;
   readonly isStrict: boolean;
   /** Whether `this` can be the real global object: within a function that is not strict. */
   readonly hasSloppyThis: boolean;
@@ -29,7 +31,7 @@ export interface FoundDependency extends Pick<Dependency, 'specifier' | 'kind'> 
 
 /**
  * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`,
- * `eval`, a `this` that could be the real global object, and writes to built-in objects. It also collects the
+ * `eval`, a `this` that could be the real global object, and writes to globals and built-in objects. It also collects the
  * facts about the module that the loader needs.
  *
  * `transform.ts` calls `rewrite` once, and then reads the public fields. All offsets refer to the unedited
@@ -60,11 +62,20 @@ export class SyntaxRewriter {
     this.edits = edits;
   }
 
-  /** Rewrites a whole program. `imported` maps each imported name to the expression that replaces it. */
-  rewrite(program: Program, imported: ReadonlyMap<string, string> = new Map()): void {
+  /**
+   * Rewrites a whole program. `imported` maps each imported name to the expression that replaces it. With `assignsGlobals`, an
+   * assignment to a global's name changes it for all modules.
+   */
+  rewrite(program: Program, imported: ReadonlyMap<string, string> = new Map(), assignsGlobals = false): void {
     const bindings = new Map([...imported, ['eval', `${CONTEXT}.eval`]]);
     const isStrict = program.sourceType === 'module' || hasUseStrict(program.body);
-    this.visit(program, null, '', { bindings, isStrict, hasSloppyThis: false, isTopLevel: true });
+    this.visit(program, null, '', {
+      bindings,
+      shadowedGlobals: assignsGlobals ? [] : null,
+      isStrict,
+      hasSloppyThis: false,
+      isTopLevel: true,
+    });
   }
 
   /**
@@ -152,6 +163,12 @@ export class SyntaxRewriter {
     if (binding === undefined) {
       if (this.written.has(node))
         this.edits.replace(node.start, node.end, `${CONTEXT}.written(${node.name})`);
+      else if (
+        field === 'left' &&
+        parent.type === 'AssignmentExpression' &&
+        isUnshadowedGlobal(node.name, scope)
+      )
+        this.edits.replace(node.start, node.end, `${CONTEXT}.self(globalThis).${node.name}`);
       return;
     }
     const isCalled = field === 'tag' || (field === 'callee' && parent.type === 'CallExpression');
@@ -168,9 +185,16 @@ export class SyntaxRewriter {
   }
 }
 
+function isUnshadowedGlobal(name: string, { shadowedGlobals }: Scope): boolean {
+  return shadowedGlobals !== null && isGlobalName(name) && !shadowedGlobals.includes(name);
+}
+
 function scopeWithin(node: AnyNode, parent: AnyNode | null, outer: Scope): Scope {
   let scope = outer;
-  const shadowed = namesScopedTo(node, parent).filter((name) => outer.bindings.has(name));
+  const declared = namesScopedTo(node, parent);
+  if (outer.shadowedGlobals !== null && declared.some(isGlobalName))
+    scope = { ...scope, shadowedGlobals: [...outer.shadowedGlobals, ...declared.filter(isGlobalName)] };
+  const shadowed = declared.filter((name) => outer.bindings.has(name));
   if (shadowed.length > 0) {
     const bindings = new Map(outer.bindings);
     for (const name of shadowed) bindings.delete(name);

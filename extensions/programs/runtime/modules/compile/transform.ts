@@ -61,7 +61,6 @@ export function withoutHashbang(text: string): string {
 }
 
 /** Parses code, and returns null if it has a syntax error or syntax that the parser does not know. */
-/** Parses code. Returns null if it has a syntax error. */
 export function parse(code: string, options: Partial<Options>): Program | null {
   try {
     return library('acorn').parse(code, { ecmaVersion: 'latest', ...options });
@@ -120,7 +119,7 @@ function rewriteModule(
   const edits = new TextEdits(code);
   const statements = script === null ? new ModuleStatements(program, code, edits) : null;
   const found = new SyntaxRewriter(code, edits);
-  found.rewrite(program, statements?.bindings);
+  found.rewrite(program, statements?.bindings, settings.isOwn);
   if (found.hasUsing) return null;
   // The compiler adds `export {}` to a file that has only imported types.
   const isScript = settings.type === 'detect' && settings.language !== 'js' && statements?.isEmpty === true;
