@@ -18,6 +18,7 @@ import {
 import type { SystemParts } from '../../../../exports/index.ts';
 import { streams } from '../../../../sim/index.ts';
 import type { WorkloadRun } from '../../../../sim/index.ts';
+import { programWith } from '../../testing/observed-run.ts';
 import { RequestTemplate } from './request-template.ts';
 
 const SEEDS = 12;
@@ -229,6 +230,29 @@ describe.each([
       verdict,
     );
   });
+});
+
+it.each([
+  ['expires', '2000', 'passes'],
+  ['only its own writes invalidate', 'Infinity', 'Two nodes differ in the end.'],
+])('converges judges replicas with a cache that %s', async (_name, maxAge, verdict) => {
+  const store =
+    programWith(`import { createServer } from 'node:http'; import { text } from 'node:stream/consumers';
+    const values = new Map();
+    createServer(async (request, response) => {
+      if (request.method === 'PUT') values.set(request.url, await text(request));
+      response.end(values.get(request.url));
+    }).listen(80);`);
+  const replica = programWith(`const cache = new Map();
+    export const set = (key, body) => fetch('http://store/' + key, { method: 'PUT', body }).then(() => void cache.delete(key));
+    export async function get(key) {
+      if (!(Date.now() - cache.get(key)?.at < ${maxAge}))
+        cache.set(key, { at: Date.now(), value: await (await fetch('http://store/' + key)).text() });
+      return cache.get(key).value;
+    }`);
+  const properties = [converges({ write: 'set', read: 'get', at: ['a', 'b'], recoversWithin: '15s' })];
+  const nodes = { store, a: replica, b: replica };
+  expect(await verdictOf({ nodes, faults: [], properties, duration: 2 * SECOND })).toBe(verdict);
 });
 
 it('convergence is not exercised if all reads are rejected', async () => {
