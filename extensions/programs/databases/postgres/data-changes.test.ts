@@ -5,10 +5,11 @@ import { DataChanges } from './data-changes.ts';
 function dueAfter(...exchanges: readonly (readonly [string, string, string])[]): readonly boolean[] {
   const [changes, session] = [new DataChanges(), {}];
   return exchanges.map(([statement, tags, status]) => {
-    changes.markChecked(0);
+    changes.mayHaveChanged = false;
+    changes.code = { database: 'app', hasTriggers: false, isOpaque: false };
     const completions = tags.split(', ').map((tag) => ({ kind: 'C', body: Buffer.from(`${tag}\0`) }));
     changes.onResponse(session, [statement], [...completions, { kind: 'Z', body: Buffer.from(status) }]);
-    return !changes.areChecked(0);
+    return changes.mayHaveChanged;
   });
 }
 
@@ -18,6 +19,8 @@ it.each([
   ['update jobs set done = true', 'UPDATE 10', true],
   ['select take_job()', 'SELECT 1', true],
   ['with taken as (delete from jobs returning id) select id from taken', 'SELECT 0', true],
+  ['/* poll */ with taken as (delete from jobs returning id) select id from taken', 'SELECT 1', true],
+  ['begin; with taken as (delete from jobs returning id) select 1; commit', 'BEGIN, SELECT 1, COMMIT', true],
   ['create table copy as select * from jobs', 'SELECT 0', true],
   ['truncate jobs', 'TRUNCATE TABLE', true],
 ])('after "%s" with the tag %s, a check is due: %s', (statement, tag, isDue) => {
@@ -32,10 +35,4 @@ it('waits for the end of a transaction that has written', () => {
 it('checks within a transaction that locks a table, or follows a commit in the same exchange', () => {
   expect(dueAfter(['lock jobs', 'LOCK TABLE', 'T'])).toEqual([true]);
   expect(dueAfter(['delete from jobs; commit; begin', 'DELETE 1, COMMIT, BEGIN', 'T'])).toEqual([true]);
-});
-
-it('lets results expire, because a view can read the clock', () => {
-  const changes = new DataChanges();
-  changes.markChecked(0);
-  expect([999_999, 1_000_000].map((now) => changes.areChecked(now))).toEqual([true, false]);
 });

@@ -191,6 +191,47 @@ it('checks invariants before a waiting session can undo a commit, and restarts t
   expect(restart).toHaveBeenCalledOnce();
 });
 
+it.each([
+  [
+    'a trigger',
+    `create function soften() returns trigger language plpgsql as 'begin update t set n = 1; return null; end';
+     create trigger soft before delete on t for each row execute function soften()`,
+    'delete from t',
+  ],
+  ['a rule', 'create rule soft as on delete to t do instead update t set n = 1', 'delete from t'],
+  [
+    'a view',
+    `create function take() returns int language sql as 'update t set n = 1 returning n';
+     create view next as select take()`,
+    'select * from next',
+  ],
+])('checks invariants after a write that %s hides', async (_, code, statement) => {
+  const { program, logIn } = started({ 'n is 0': 'select n from t where n <> 0' });
+  const ann = await logIn();
+  for (const each of [
+    'create table t as select 0 n',
+    'select 1',
+    'begin',
+    code,
+    'select 1',
+    'commit',
+    statement,
+  ])
+    await ann.query(each);
+  expect(program.notes.at(-1)).toMatchObject({ broken: [{ n: 1 }] });
+});
+
+it('checks an invariant whose view reads the clock although nothing is written', async () => {
+  const { program, logIn } = started({ 'nothing is late': 'select n from late' });
+  const ann = await logIn();
+  await ann.query("create table t as select 0 n, now() + '0.5 s' due");
+  await ann.query('create view late as select n from t where due < now()');
+  await ann.query('select 1');
+  await ann.received(0.6 * SECOND);
+  await ann.query('select 1');
+  expect(program.notes.at(-1)).toMatchObject({ broken: [{ n: 0 }] });
+});
+
 it('serves the pipelined requests behind a statement that has slept or was canceled', async () => {
   const ann = await started().logIn();
   await ann.query('select 1 from pg_sleep(1)', 'select 2', 'select pg_sleep(9)', 'select 3');

@@ -81,7 +81,7 @@ export class ResponseRelay {
       if (waitsFor === 'others') session.client.activity = 'waits for a lock';
       session.waitsSince ??= serverTime(this.program);
       // A procedure can commit before it blocks.
-      this.data.changes.add();
+      this.data.changes.mayHaveChanged = true;
       return false;
     }
     session.waitsSince = null;
