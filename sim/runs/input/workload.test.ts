@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { specOf } from '../../testing/scripted-run.ts';
-import { recoveryNeededBy, withWorkloads } from './workload.ts';
+import { recoveryNeededBy, withShortRecovery, withWorkloads } from './workload.ts';
 import type { PropertyWithWorkload, WorkloadRun } from './workload.ts';
 
 const input = specOf({ chaos: 100, requests: [99, 100].map((at) => ({ at, node: 'a', body: at })) });
@@ -45,4 +45,17 @@ it('keeps the recovery free of other requests if a property needs it', () => {
     plan: { faults: [], requests: input.plan.requests.slice(0, 1) },
   });
   expect(recoveryNeededBy([{ recovery: 5 }, { recovery: 7 }, {}] as PropertyWithWorkload[])).toBe(7);
+});
+
+it.each([
+  ['eventually', { recovery: 50e6, shortRecovery: 30e6 }, 30e6],
+  ['eventually', { recovery: 50e6 }, 60e6],
+  ['always', { recovery: 50e6 }, 50e6],
+])('the shortest recovery for a property of the kind "%s" with %j is %d', (kind, needs, shortest) => {
+  const property = { ...needs, properties: [{ kind }] } as object as PropertyWithWorkload;
+  const recoveries = [1, 2, 3, 4, 5].map(
+    (seed) =>
+      withShortRecovery({ ...input, seed, span: { chaos: 100, recovery: 60e6 } }, [property]).span.recovery,
+  );
+  expect(Math.min(...recoveries)).toBe(shortest);
 });

@@ -68,7 +68,7 @@ export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
   readonly recovery?: Micros;
   /**
    * The duration that is enough for a system which works again. The monitor must then ask for the rest of `recovery` through
-   * `overtime`, if it needs it. Default: `recovery`.
+   * `overtime`, if it needs it. Default: the whole recovery for a liveness property, and else `recovery`.
    */
   readonly shortRecovery?: Micros;
   /** Creates the monitor for one run. If the property has a workload, `profile` is the programs' behaviour without faults. */
@@ -108,7 +108,7 @@ export function withShortRecovery(
   const { seed, plan, span } = input;
   const needed = properties.map(
     ({ shortRecovery, recovery, properties: own }) =>
-      shortRecovery ?? recovery ?? (own.some(({ kind }) => kind === 'eventually') ? Infinity : 0),
+      shortRecovery ?? (own.some(({ kind }) => kind === 'eventually') ? Infinity : (recovery ?? 0)),
   );
   if (
     recoveryNeededBy(properties) === 0 ||
