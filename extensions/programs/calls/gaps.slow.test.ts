@@ -39,15 +39,19 @@ async function runWith(fault: Fault, more: FaultPlan['faults'] = []) {
   const span = { chaos: 6 * SECOND, recovery: 0 };
   const spec = system.build({ ...input, profile: { ...input.profile, network }, plan, span }, true);
   const seen: { facts?: GapFacts; calls?: unknown } = {};
+  const ends: string[] = [];
+  const onFault = ({ kind }: Fault, ended: boolean): void =>
+    void (ended && ends.push(`${kind} at ${Math.round(world.view.now / SECOND)}`));
   const onRespond = (_node: number, _id: number, body: unknown): void =>
     void (seen.calls = (body as { result?: unknown }).result);
   const world = createWorld({
     ...spec,
-    watch: [(view) => (seen.facts = new GapFacts(view)), () => ({ onRespond })],
+    watch: [(view) => (seen.facts = new GapFacts(view)), () => ({ onRespond, onFault })],
   });
   await runToEnd(world);
   return {
     calls: seen.calls,
+    ends,
     lines: seen.facts?.factsOf()[0]?.lines,
     work: workLines(world.result().measures),
   };
@@ -58,6 +62,7 @@ const HOLD: Fault = { kind: 'holdResponse', node: '@peer', for: 2 * SECOND };
 it('holds the response of a call, and names the calls on both sides of the gap', async () => {
   expect(await runWith(HOLD)).toEqual({
     calls: ['/take ok at 3', '/done ok at 3'],
+    ends: ['holdResponse at 3'],
     lines: [
       'worker: POST api/take → 200',
       'this response is held for 2 s',
@@ -68,8 +73,15 @@ it('holds the response of a call, and names the calls on both sides of the gap',
 });
 
 it('releases a held response when everything is healed', async () => {
-  const { calls } = await runWith(HOLD, [{ at: 2 * SECOND, fault: { kind: 'heal', target: 'all' } }]);
+  const { calls, ends } = await runWith(HOLD, [{ at: 2 * SECOND, fault: { kind: 'heal', target: 'all' } }]);
   expect(calls).toEqual(['/take ok at 2', '/done ok at 2']);
+  expect(ends).toEqual(['holdResponse at 2']);
+});
+
+it('does not end a hold with a shorter one that overlaps it', async () => {
+  const short: Fault = { kind: 'holdResponse', node: 'worker', for: SECOND / 10 };
+  const { calls } = await runWith(HOLD, [{ at: 2 * SECOND, fault: short }]);
+  expect(calls).toEqual(['/take ok at 3', '/done ok at 3']);
 });
 
 it('loses a response after the server has acted', async () => {

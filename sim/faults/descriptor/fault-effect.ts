@@ -68,14 +68,8 @@ export type FaultEffect =
     }
   /** Delivers the first message of each kind on each link to the node again. */
   | { readonly kind: 'redeliver'; readonly node: NodeRef }
-  /** Sends the node's program one signal now, and another after `for` or when all faults are healed. */
-  | {
-      readonly kind: 'signals';
-      readonly node: NodeRef;
-      readonly begin: string;
-      readonly end: string;
-      readonly for: Micros;
-    }
+  /** Sends the node's program one signal now, and another at the end of the fault. */
+  | { readonly kind: 'signals'; readonly node: NodeRef; readonly begin: string; readonly end: string }
   /** Makes the node's program end one connection, in the way that `signal` specifies. */
   | { readonly kind: 'endConnection'; readonly node: NodeRef; readonly signal: string };
 

@@ -79,13 +79,7 @@ export const holdResponse: FaultDescriptor<'holdResponse'> = {
   noun: ['held response', 'held responses'],
   label: 'held response',
   describe: (fault, text) => `hold back a response to ${fault.node}${text.lasting(fault.for)}`,
-  effect: (fault) => ({
-    kind: 'signals',
-    node: fault.node,
-    begin: 'holdResponse',
-    end: 'releaseResponse',
-    for: fault.for,
-  }),
+  effect: ({ node }) => ({ kind: 'signals', node, begin: 'holdResponse', end: 'releaseResponse' }),
   simpler: () => [],
 };
 

@@ -9,7 +9,7 @@ import { digestOfText } from '../../primitives/values/rolling-hash.ts';
 import { traceLine } from '../../primitives/values/trace-line.ts';
 import { holdDown, releaseHeld } from '../nodes/held-programs.ts';
 import type { NodePower } from '../nodes/node-power.ts';
-import { advanceSignal, sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
+import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
 import type { PauseInStep } from '../state/effects.ts';
 import { durableOf } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
@@ -21,11 +21,12 @@ import { DiskFaults } from './disk-faults.ts';
 import { isWithinModel } from './fault-model.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
+import { SignalFaults } from './signal-faults.ts';
 
 /** A fault of the plan that has been injected, or is armed. */
 interface InjectedFault {
   readonly fault: Fault;
-  /** The serial number under which the link or disk faults track it, or 0 if they do not. */
+  /** The serial number under which the link, disk or signal faults track it, or 0 if they do not. */
   serial: number;
 }
 
@@ -42,10 +43,9 @@ export class FaultInjector<T extends ProcessTypes> {
   private readonly resolver: FaultResolver<T>;
   private readonly links: LinkFaults<T>;
   private readonly disks: DiskFaults<T>;
+  private readonly signals: SignalFaults<T>;
   private readonly deployment: Deployment<T>;
   private serial = 0;
-  /** The signals with which faults end. */
-  private readonly endSignals = new Set<string>();
   /** The injected faults in order of injection, keyed by their index in the plan. */
   private readonly injected = new Map<number, InjectedFault>();
 
@@ -62,6 +62,7 @@ export class FaultInjector<T extends ProcessTypes> {
     this.resolver = resolver;
     this.links = links;
     this.disks = new DiskFaults<T>(world, power);
+    this.signals = new SignalFaults<T>(world);
     this.deployment = new Deployment<T>(world, power);
   }
 
@@ -135,7 +136,7 @@ export class FaultInjector<T extends ProcessTypes> {
   end(event: WorldEvent<T>): boolean {
     const { number: serial } = event;
     this.world.pool.release(event);
-    const fault = this.disks.end(serial) ?? this.links.end(serial);
+    const fault = this.disks.end(serial) ?? this.links.end(serial) ?? this.signals.end(serial);
     if (fault === null) return false;
     this.world.handle(FAULT_END, 0, 0, serial);
     if (this.world.recorder !== null) this.world.recorder.begin('fault-end', { fault });
@@ -203,7 +204,7 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 
   private endEarly(position: number, { fault, serial }: InjectedFault): void {
-    const ended = this.disks.end(serial) ?? this.links.end(serial);
+    const ended = this.disks.end(serial) ?? this.links.end(serial) ?? this.signals.end(serial);
     if (ended !== null) this.world.hooks.fault(ended, true);
     if (!('node' in fault)) return;
     const machine = this.machine(fault.node);
@@ -272,12 +273,9 @@ export class FaultInjector<T extends ProcessTypes> {
       case 'redeliver':
         return machine.up && machine.program === null && this.links.redeliver(machine.index);
       case 'signals':
-        this.endSignals.add(effect.end);
-        return (
-          machine.up &&
-          sendSignal(world, machine, effect.begin) &&
-          sendSignal(world, machine, effect.end, effect.for)
-        );
+        if (!machine.up || !sendSignal(world, machine, effect.begin)) return false;
+        this.signals.add({ serial: this.begin(fault), fault, effect, machine });
+        return true;
       case 'endConnection':
         return machine.up && sendSignal(world, machine, effect.signal);
     }
@@ -382,11 +380,11 @@ export class FaultInjector<T extends ProcessTypes> {
     const { machines } = world;
     for (const ended of this.links.heal('all')) world.hooks.fault(ended, true);
     for (const ended of this.disks.heal()) world.hooks.fault(ended, true);
+    for (const ended of this.signals.heal()) world.hooks.fault(ended, true);
     for (const machine of machines) {
       if (machine.clock.ppm !== machine.ownPpm) setDrift(world, machine, machine.ownPpm);
       if (machine.paused) this.endPause(machine);
       releaseHeld(world, machine);
-      for (const signal of this.endSignals) advanceSignal(world, machine, signal);
       if (!machine.up && machine.starts > 0) this.power.scheduleStart(machine, world.now);
     }
   }

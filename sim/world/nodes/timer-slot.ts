@@ -48,22 +48,11 @@ export function sendSignal<T extends ProcessTypes>(
   world: WorldState<T>,
   machine: SimulatedNode<T>,
   signal: string | undefined,
-  delay: Micros = 0,
 ): boolean {
   const timer = signal === undefined ? -1 : machine.process.timers.indexOf(signal);
   if (timer < 0) return false;
-  armTimer(world, machine, timer, delay, delay);
+  armTimer(world, machine, timer, 0, 0);
   return true;
-}
-
-/** Sends a signal now, if the process is to get it later. */
-export function advanceSignal<T extends ProcessTypes>(
-  world: WorldState<T>,
-  machine: SimulatedNode<T>,
-  signal: string,
-): void {
-  if (machine.up && machine.timers[machine.process.timers.indexOf(signal)]?.armed === true)
-    sendSignal(world, machine, signal);
 }
 
 /** Changes the rate of a node's clock, and with it the true time of every deadline. */
