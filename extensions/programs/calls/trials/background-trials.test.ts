@@ -82,6 +82,11 @@ it('leaves even seeds, and services without gaps, as they are', () => {
   for (const { plan } of [inputOf(2), ...inputs({ calibration: {} })]) expect(plan).toEqual(PLANNED);
 });
 
+it('leaves a run with a silent connection as it is', () => {
+  const faults = [{ at: 3 * SECOND, fault: { kind: 'blackhole', node: 'a' } }] as const;
+  for (const { plan } of inputs({ faults })) expect(plan).toEqual({ ...PLANNED, faults });
+});
+
 it('neither lengthens nor heals a run of a stated length', () => {
   const all = inputs({ mayLengthen: false });
   expect(new Set(all.map(({ span }) => span.chaos))).toEqual(new Set([60 * SECOND]));

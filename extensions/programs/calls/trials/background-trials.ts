@@ -14,8 +14,14 @@ import { STALL, trialsOf } from './trial-list.ts';
 import type { Trial } from './trial-list.ts';
 import { WorkRequests } from './work-requests.ts';
 
-/** The number of runs among which the trials are divided. Twenty seeds then have each trial twice. */
-const RUNS_IN_A_CYCLE = 5;
+/** The seeds with trials, by their remainder. Even seeds aim at the first writes, and the rest have a silent connection. */
+const TURNS = { of: 6, remainders: [1, 3] };
+
+/** The number of runs among which the trials are divided. Twenty seeds have the greater number. */
+const RUNS_IN_A_CYCLE = { usual: 4, max: 7 };
+
+/** The number of the most promising holds that each run repeats. */
+const REPEATED_HOLDS = 5;
 
 /** The limits of the time that the trials of one run take. */
 const PHASE = { min: 30 * SECOND, max: 100 * SECOND };
@@ -30,26 +36,29 @@ const AFTER_TAKEOVER = [200, 1, 20, 2000].map((ms) => ms * MILLISECOND);
 const IDLE_POLL_HOLD = 3 * SECOND;
 
 /**
- * Begins every second run of a service with trials of its background work. A trial sends requests that create work, waits
+ * Begins every third run of a service with trials of its background work. A trial sends requests that create work, waits
  * until a call has a result, and injects a fault before the program has received it.
  *
- * The rest of the plan follows unchanged. In a run that may not be lengthened, the trials overlap its first half. Even seeds
- * have none, because their faults are aimed at the first writes after the start.
+ * The rest of the plan follows unchanged. In a run that may not be lengthened, the trials overlap its first half. A silent
+ * connection stays alone, because a kill would hide it, and because a lack of progress is blamed on it.
  */
 export function withBackgroundTrials(input: SystemInput, choices: ServiceChoices): SystemInput {
   const { calibration, mayLengthen = false, repeatable } = choices;
   const { seed, plan, span } = input;
-  if (calibration?.starts !== true) return input;
+  if (calibration?.starts !== true || plan.faults.some(({ fault }) => fault.kind === 'blackhole'))
+    return input;
   const stream = streams(seed).stream('generate/background-trials');
   const number = Number.isSafeInteger(Number(seed)) ? Math.abs(Number(seed)) : stream.int(0, 2 ** 30);
-  const all = number % 2 === 1 ? trialsOf(choices) : [];
+  const turn = TURNS.remainders.indexOf(number % TURNS.of);
+  const all = turn < 0 ? [] : trialsOf(choices);
   if (all.length === 0) return input;
 
   const { start } = calibration;
   // Without requests of its own, a trial needs those of the plan.
   const isPrefix = mayLengthen && new WorkRequests(repeatable).recipes.length > 0;
   const room = isPrefix ? PHASE.max : Math.floor((span.chaos - start) / 2);
-  const { trials, cycle } = chooseTrials(all, Math.floor(number / 2), room, stream);
+  const round = Math.floor(number / TURNS.of) * TURNS.remainders.length + turn;
+  const { trials, cycle } = chooseTrials(all, round, room, stream);
   const writer = new TrialWriter(choices, stream, { cycle, mayHeal: isPrefix, start });
   for (const trial of trials) writer.add(trial);
   writer.addIdlePoll();
@@ -81,8 +90,8 @@ function chooseTrials(
   stream: Stream,
 ): { readonly trials: readonly Trial[]; readonly cycle: number } {
   const total = lengthOf(all);
-  const usual = Math.min(room, Math.max(PHASE.min, total / RUNS_IN_A_CYCLE));
-  const runs = Math.min(2 * RUNS_IN_A_CYCLE, Math.ceil(total / usual));
+  const usual = Math.min(room, Math.max(PHASE.min, total / RUNS_IN_A_CYCLE.usual));
+  const runs = Math.min(RUNS_IN_A_CYCLE.max, Math.ceil(total / usual));
   const cycle = Math.floor(round / runs);
   const dealt = all.filter((_, at) => at % runs === round % runs);
   const trials: Trial[] = [];
@@ -97,7 +106,7 @@ function chooseTrials(
       : trial;
   for (const trial of cycle < 2 ? dealt : stream.shuffle(dealt)) addIfWithin(room, lengthened(trial));
   // What a hold shows depends on the requests that it gets, so the best ones are repeated.
-  const holds = all.filter(({ action }) => action === 'hold').slice(0, RUNS_IN_A_CYCLE);
+  const holds = all.filter(({ action }) => action === 'hold').slice(0, REPEATED_HOLDS);
   for (const [at, trial] of stream.shuffle(holds).entries()) addIfWithin(at < 2 ? room : usual, trial);
   // After a kill, the work may stand still until a lease has expired.
   return {

@@ -14,7 +14,7 @@ import { clientFolder, installClients } from '../../databases/shared/testing/ins
 import { JOBS_PROGRAM, NEVER_FIRES, cancellableJobs, trialRun } from './testing/cancellable-jobs.ts';
 
 /** The seeds that have each trial once. */
-const SEEDS = [1, 3, 5, 7, 9];
+const SEEDS = [1, 3, 7, 9];
 
 function scheduler(BUG = ''): DefinedSystem {
   const instance = (NAME: string) => program('./testing/scheduler.mjs', { env: { NAME, BUG } });
