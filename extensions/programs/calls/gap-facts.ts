@@ -26,6 +26,8 @@ interface Sent<C extends OpenCall = Call> {
 /** A fault that has hit a program between the result of a call and its next call. */
 interface Gap {
   readonly first: Sent;
+  /** The program's last calls with a result, which have found the work that `first` belongs to. */
+  readonly recent: readonly Call[];
   readonly fault: Fault;
   readonly from: Micros;
   /** The time of the last call or fault that belongs to it. */
@@ -78,9 +80,10 @@ export class GapFacts implements FactRecorder {
     // SQLite responds within the step of its call.
     if (first === undefined || (first.call.connection === null && first.at < now)) return;
     this.inFlight.delete(first.call.client);
+    const recent = callLogIn(this.view)?.resultsOf(first.call.client) ?? [];
     this.gaps = [
       ...this.gaps.filter(({ lastAt }) => now - lastAt < MAX_AGE),
-      { first, fault, from: now, lastAt: now },
+      { first, recent, fault, from: now, lastAt: now },
     ];
   }
 
@@ -188,14 +191,22 @@ function likeness(one: Call, other: OpenCall): number {
   return text.split(/[^a-z\d]+/i).filter((word, at) => word === words[at]).length;
 }
 
-function isRival({ first, rival }: Gap, call: Call): boolean {
-  return conflictOf(first.call, call) > (rival === undefined ? 0 : conflictOf(first.call, rival.call));
+function isRival(gap: Gap, call: Call): boolean {
+  return conflictOf(gap, call) > (gap.rival === undefined ? 0 : conflictOf(gap, gap.rival.call));
 }
 
-/** Ranks a call in the gap: it finds the same work (3), writes the tables of the first (2), or reads those it has written (1). */
-function conflictOf(first: Call, call: Call): number {
-  const { reads, writes } = first.operation;
-  if (call.pattern === first.pattern && haveSameResult(first, call)) return 3;
-  if (call.operation.writes.some((table) => reads.includes(table) || writes.includes(table))) return 2;
+/**
+ * Ranks a call in the gap: it has the result of the first call (4) or of one before it (3), writes the tables of the first (2),
+ * or reads those that it has written (1).
+ */
+function conflictOf({ first, recent }: Gap, call: Call): number {
+  const { reads, writes } = first.call.operation;
+  const isTouched = (table: string): boolean => reads.includes(table) || writes.includes(table);
+  const repeats = (earlier: Call): boolean =>
+    call.pattern === earlier.pattern && haveSameResult(earlier, call);
+  if (repeats(first.call)) return 4;
+  if (call.client !== first.call.client && call.operation.reads.some(isTouched) && recent.some(repeats))
+    return 3;
+  if (call.operation.writes.some(isTouched)) return 2;
   return Number(call.operation.reads.some((table) => writes.includes(table)));
 }
