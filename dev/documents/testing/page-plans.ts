@@ -12,7 +12,7 @@ export interface PagePlan {
   readonly failing?: Readonly<Record<string, number>>;
   /** The keys that complete a part of a scenario, apart from its name. Null if the page's YAML is of other kinds of file. */
   readonly scenario?: object | null;
-  /** The commands that need servers, Go or a whole service, each with the test that sets that up and runs them. */
+  /** The commands that need servers, Go, a whole service or complete shrinking, each with the test that runs them. */
   readonly elsewhere?: readonly (readonly [command: RegExp, test: string])[];
 }
 
@@ -21,7 +21,12 @@ const CHECK_IN_PLACE = [/check --in-place/, 'extensions/check/in-place/check-in-
 
 /** The plans by the paths of their pages. Any other page is followed with the defaults. */
 export const PLANS: Readonly<Record<string, PagePlan>> = {
-  'README.md': { elsewhere: [[/^npm (?:ci|test)$/, '.ci/run']] },
+  'README.md': {
+    elsewhere: [
+      [/^npm (?:ci|test)$/, '.ci/run'],
+      [/--mutant/, 'dev/documents/readme.long.test.ts'],
+    ],
+  },
   'docs/cluster/getting-started.md': { isTutorial: true },
   'docs/your-code/test-a-service.md': { isTutorial: true },
   'docs/your-code/test-a-protocol.md': { isTutorial: true },
