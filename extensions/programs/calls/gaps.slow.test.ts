@@ -18,15 +18,20 @@ const WORKER = `export const log = [];
 const API = `import { createServer } from 'node:http';
   createServer((_, response) => response.write('a', () => response.end('b'))).listen(80);`;
 
-async function runWith(fault: Fault, more: FaultPlan['faults'] = []) {
+async function runWith(
+  fault: Fault,
+  more: FaultPlan['faults'] = [],
+  state = 'result of POST api/take',
+  others = {},
+) {
   const system = defineSystem({
-    nodes: { api: programWith(API), worker: programWith(WORKER) },
+    nodes: { api: programWith(API), worker: programWith(WORKER), ...others },
     faults: [],
     properties: [always('true', () => true)],
   });
   await loadPrograms(system);
   const plan = {
-    faults: [{ at: 0, after: { state: 'result of POST api/take' }, fault }, ...more],
+    faults: [{ at: 0, after: { state }, fault }, ...more],
     requests: [{ at: 5 * SECOND, node: 'worker', body: { call: 'calls' } }],
   };
   const input = system.generate(1);
@@ -91,9 +96,22 @@ it('loses a response after the server has acted', async () => {
   });
 });
 
+it('loses the response of the call that follows a named one', async () => {
+  const { calls } = await runWith({ kind: 'loseResponse', node: '@peer' }, [], 'result after POST api/take');
+  expect(calls).toEqual(['/take ok at 1', '/done failed at 1']);
+});
+
 it('pauses a program before it gets the response', async () => {
   const { lines } = await runWith({ kind: 'pause', node: '@peer', for: 2 * SECOND });
   expect(lines?.slice(1)).toEqual(['worker is paused for 2 s', 'then worker: POST api/done → 200']);
+});
+
+it('names the call of a replica that finds the work which the paused program had found earlier', async () => {
+  const replica = programWith(`const call = (path) => fetch('http://api' + path, { method: 'POST' });
+    setTimeout(() => call('/log').then(() => call('/take')), 2000);`);
+  const pause: Fault = { kind: 'pause', node: '@peer', for: 2 * SECOND };
+  const { lines } = await runWith(pause, [], 'result of POST api/done', { replica });
+  expect(lines).toContain('meanwhile replica: POST api/take → 200');
 });
 
 /** Runs a service that sends one command to Redis for each of 30 requests. */

@@ -18,7 +18,7 @@ import type {
 import { kindOf, trackOperations } from '../properties/ready-made/operations.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
 import { trackCalls } from './call-log.ts';
-import { RESULT } from './call-states.ts';
+import { NEXT_RESULT, RESULT } from './call-states.ts';
 import { fingerprintOf } from './call.ts';
 import type { Call, Write } from './call.ts';
 import { ANY_TABLE } from './protocols/protocol.ts';
@@ -126,5 +126,5 @@ class WorkMonitor implements Monitor<ProcessTypes> {
 }
 
 function isTrial(item: TimedFault | TimedRequest): boolean {
-  return 'fault' in item && item.after?.state.startsWith(RESULT) === true;
+  return 'fault' in item && [RESULT, NEXT_RESULT].some((prefix) => item.after?.state.startsWith(prefix));
 }

@@ -99,6 +99,14 @@ it('holds the response of a program without replicas instead of pausing it', () 
   expect([...aimedIn(all)].sort()).toEqual(['heal same result of select', 'holdResponse result of select']);
 });
 
+it('aims at a poll that only faults give a result, and at the call after it', () => {
+  const all = inputs({ calibration: { callGaps: [GAPS[0], gap('retries', 'idle poll', 'none')] } });
+  expect([...aimedIn(all)].filter((each) => each.endsWith('retries'))).toEqual([
+    'holdResponse result of retries',
+    'loseResponse result after retries',
+  ]);
+});
+
 it('sends a request that refers to the work into the gap', () => {
   const { plan } = inputOf(1, { calibration: { callGaps: [GAPS[0]] } });
   expect(plan.requests.find(({ after }) => after)).toMatchObject({

@@ -9,7 +9,7 @@ import type {
   TimedRequest,
 } from '../../../../sim/index.ts';
 import { PEER } from '../../../../sim/primitives/plan/awaited-state.ts';
-import { RESULT, SAME_RESULT } from '../call-states.ts';
+import { NEXT_RESULT, RESULT, SAME_RESULT } from '../call-states.ts';
 import { STALL, trialsOf } from './trial-list.ts';
 import type { Trial } from './trial-list.ts';
 import { WorkRequests } from './work-requests.ts';
@@ -32,8 +32,8 @@ const MIN_SPACING = 20 * MILLISECOND;
 /** How long a stall lasts beyond the takeover: while the other program still works on the same rows, or until it is done. */
 const AFTER_TAKEOVER = [200, 1, 20, 2000].map((ms) => ms * MILLISECOND);
 
-/** How long the result of a poll is held that has had none without faults, such as a search for abandoned jobs. */
-const IDLE_POLL_HOLD = 3 * SECOND;
+/** The number of idle polls at which a run aims, and how long their first result is held. */
+const IDLE_POLLS = { max: 3, hold: 3 * SECOND };
 
 /**
  * Begins every third run of a service with trials of its background work. A trial sends requests that create work, waits
@@ -61,9 +61,9 @@ export function withBackgroundTrials(input: SystemInput, choices: ServiceChoices
   const { trials, cycle } = chooseTrials(all, round, room, stream);
   const writer = new TrialWriter(choices, stream, { cycle, mayHeal: isPrefix, start });
   for (const trial of trials) writer.add(trial);
-  writer.addIdlePoll();
-
   const added = isPrefix ? writer.end - start + SECOND : 0;
+  writer.addIdlePolls(span.chaos + added);
+
   const merged = <A extends { readonly at: Micros }>(
     own: readonly A[],
     planned: readonly A[],
@@ -177,19 +177,29 @@ class TrialWriter {
     this.end = sentAt + length;
   }
 
-  /** Only the other trials can give such a poll a result, so this one waits beside them. */
-  addIdlePoll(): void {
+  /**
+   * Aims at the polls that have had no result without faults, such as a search for failed jobs, and at the unknown call that
+   * follows each. Only other faults give them a result, so these trials wait beside them, until the given time.
+   */
+  addIdlePolls(until: Micros): void {
     const { calibration, trialKinds = [] } = this.choices;
     const polls = (calibration?.callGaps ?? []).filter(
       ({ origin, hasResponse }) => origin === 'idle poll' && hasResponse,
     );
-    const within = this.end - this.run.start - IDLE_POLL_HOLD;
-    if (polls.length === 0 || within <= 0 || !trialKinds.includes('holdResponse')) return;
-    this.faults.push({
-      at: this.run.start,
-      after: { state: RESULT + this.stream.pick(polls).pattern, within },
-      fault: { kind: 'holdResponse', node: PEER, for: IDLE_POLL_HOLD },
-    });
+    const { start: at } = this.run;
+    const within = until - at - IDLE_POLLS.hold;
+    if (within <= 0) return;
+    for (const { pattern } of this.stream.shuffle(polls).slice(0, IDLE_POLLS.max)) {
+      const add = (
+        state: string,
+        fault: Fault & { readonly kind: 'holdResponse' | 'loseResponse' },
+      ): void => {
+        if (trialKinds.includes(fault.kind))
+          this.faults.push({ at, after: { state: state + pattern, within }, fault });
+      };
+      add(RESULT, { kind: 'holdResponse', node: PEER, for: IDLE_POLLS.hold });
+      add(NEXT_RESULT, { kind: 'loseResponse', node: PEER });
+    }
   }
 }
 
