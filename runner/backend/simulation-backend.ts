@@ -31,6 +31,7 @@ import type {
   ScenarioChoices,
   SearchSubject,
   SystemInput,
+  Trace,
   TraceEvent,
   Trial,
   TrialOutcome,
@@ -203,18 +204,12 @@ export interface PreparedRun {
   run(yieldNow: YieldNow, watched?: boolean): Promise<Outcome>;
   /** Executes the run, and reports every line of its trace. It keeps nothing for a report, so it is much faster than `trace`. */
   record(onLine: (line: string) => void, yieldNow: YieldNow): Promise<Outcome>;
-  /**
-   * Executes the run, and reports every event and every line of the trace, including header and footer. With
-   * `records`, all states are kept for the HTML report. `explainMs` limits the time for analysing a
-   * violation, and defaults to 30 seconds. If the run's violation is given as `brief`, no further run analyses it.
-   */
+  /** Executes the run, and reports every event. `onLine` gets every line of the trace, including header and footer. */
   trace(
-    onLine: (line: string) => void,
+    onLine: ((line: string) => void) | null,
     onEvent: (event: TraceEvent) => void,
     yieldNow: YieldNow,
-    records?: boolean,
-    explainMs?: number,
-    brief?: Violation,
+    options?: TracingOptions,
   ): Promise<TracedOutcome>;
   /**
    * Executes the run, but with new random choices from one of its events on. Returns whether it fails with
@@ -313,6 +308,8 @@ export interface TracedOutcome extends Outcome {
 
 /** A trace that was read and checked. */
 export interface OpenTrace {
+  /** The file's content, which takes longer to parse than its run takes. */
+  readonly trace: Trace;
   /** The run that the trace's header describes. */
   readonly prepared: PreparedRun;
   /** The digest of the code that wrote the trace. */
@@ -332,6 +329,18 @@ export interface OpenTrace {
   readonly isRepeatable?: false;
   /** Runs again and compares each event with its line. */
   replay(yieldNow: YieldNow, beforeEvent?: (world: World<ProcessTypes>) => void): Promise<ReplayOutcome>;
+}
+
+/** What a traced run keeps and analyses. */
+export interface TracingOptions {
+  /** Whether all states are kept for the HTML report. */
+  readonly records?: boolean;
+  /** The time limit for analysing a violation. The default is 30 seconds. */
+  readonly explainMs?: number | undefined;
+  /** The run's violation, if no further run is to analyse it. */
+  readonly brief?: Violation | undefined;
+  /** Whether the run is known to violate nothing, which saves the run that looks for a violation. */
+  readonly passes?: boolean;
 }
 
 /** The result of replaying a trace. */

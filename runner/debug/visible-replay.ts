@@ -9,7 +9,6 @@ import type { OpenTrace, ReplayOutcome } from '../backend/simulation-backend.ts'
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { readTrace } from '../replay/trace-file.ts';
 import { startThreadPool } from '../threads/thread-pool.ts';
 import { FIRST_STATEMENT_JOB } from './first-statement.ts';
 import type { FirstStatement } from './first-statement.ts';
@@ -32,12 +31,12 @@ export async function visibleReplay(
   host: Host,
   yieldNow: YieldNow,
 ): Promise<ReplayOutcome> {
-  const { file, breakAt: target } = request;
+  const { breakAt: target } = request;
   if (target === undefined) {
     showNextRun(true);
     return opened.replay(yieldNow);
   }
-  const handlers = handlersUpTo(readTrace(file, host.directory), target);
+  const handlers = handlersUpTo(opened.trace, target);
   const replayUntil = (
     event: HandledEvent,
     stop: (world: World<ProcessTypes>) => void,

@@ -10,7 +10,6 @@ import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
-import { readTrace } from '../replay/trace-file.ts';
 import { expectReproducedRun, writeTracePage } from '../replay/trace-page.ts';
 import { isSystemConfiguration } from '../system/plain-form.ts';
 
@@ -29,7 +28,7 @@ export async function findDecisiveEvent(
   return interruptible(host, async ({ yieldNow }) => {
     const { file, mutant } = request;
     const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
-    const trace = readTrace(file, host.directory);
+    const { trace } = opened;
     const { violation } = trace.footer;
     if (violation === null)
       throw new CommandError('trace', 'this run violates nothing, so there is nothing to explain', {
@@ -40,7 +39,7 @@ export async function findDecisiveEvent(
       throw new CommandError('trace', 'all steps of this run are fixed, so nothing in it is random', {
         position: { file },
       });
-    const run = await expectReproducedRun(file, trace, opened, yieldNow);
+    const run = await expectReproducedRun(file, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();
     const yieldWithinLimit = withTimeLimit(() => host.clock(), request.forMs, yieldNow);

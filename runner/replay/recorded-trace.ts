@@ -50,5 +50,5 @@ export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration
     trace: refuse,
     runBranch: refuse,
   };
-  return { prepared, codeDigest, isRepeatable: false, replay: refuse };
+  return { trace, prepared, codeDigest, isRepeatable: false, replay: refuse };
 }

@@ -254,7 +254,7 @@ async function contextOf(
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const { nodeStates, analysis, stacks } = await guarded(file, () =>
     prepared.trace(
-      () => undefined,
+      null,
       (event) => {
         timeline.add(event);
       },

@@ -52,7 +52,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
     trace: refuse,
     runBranch: refuse,
   };
-  return { prepared, codeDigest, isRepeatable: false, replay: refuse };
+  return { trace, prepared, codeDigest, isRepeatable: false, replay: refuse };
 }
 
 /** Returns the command that reruns a script, assuming that a test file belongs to vitest. */

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainVocabulary } from '../../reports/text/vocabulary.ts';
 import { SpecError } from '../../sim/index.ts';
-import type { Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { expectReproducedRun } from './trace-page.ts';
 
@@ -13,8 +12,7 @@ function reproduce(outcome: object) {
   const trace = () => (outcome instanceof Error ? Promise.reject(outcome) : Promise.resolve(outcome));
   return expectReproducedRun(
     'a.jsonl',
-    { footer } as Trace,
-    { prepared: { vocabulary: plainVocabulary, trace } } as never,
+    { trace: { footer }, prepared: { vocabulary: plainVocabulary, trace } } as never,
     () => Promise.resolve(),
   );
 }

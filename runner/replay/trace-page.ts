@@ -89,8 +89,7 @@ export async function writeTracePage(
  * longer valid.
  */
 export async function repeatedRun(
-  { footer }: Trace,
-  { prepared }: OpenTrace,
+  { trace: { footer }, prepared }: OpenTrace,
   yieldNow: YieldNow,
 ): Promise<ShownRun | null> {
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
@@ -98,7 +97,10 @@ export async function repeatedRun(
     timeline.add(event);
   };
   try {
-    const outcome = await prepared.trace(() => undefined, onEvent, yieldNow, true);
+    const outcome = await prepared.trace(null, onEvent, yieldNow, {
+      records: true,
+      passes: footer.violation === null,
+    });
     const { result, recorded, analysis: known, account } = outcome;
     const isSame = result.hash === footer.hash && result.events === footer.events;
     const observed = { ...evidenceIn(outcome), ...(account && { account }) };
@@ -117,11 +119,10 @@ export async function repeatedRun(
  */
 export async function expectReproducedRun(
   file: string,
-  trace: Trace,
   opened: OpenTrace,
   yieldNow: YieldNow,
 ): Promise<ShownRun> {
-  const run = await repeatedRun(trace, opened, yieldNow);
+  const run = await repeatedRun(opened, yieldNow);
   if (run !== null) return run;
   const message = 'the run diverges from the trace: the code has changed since it was written';
   throw new CommandError('divergence', message, { position: { file } });
@@ -129,8 +130,7 @@ export async function expectReproducedRun(
 
 /** Builds a run from a trace's events alone, without any states. */
 export async function runFromTraceEvents(
-  trace: Trace,
-  { prepared }: OpenTrace,
+  { trace, prepared }: OpenTrace,
   yieldNow: YieldNow,
 ): Promise<ShownRun> {
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);

@@ -356,7 +356,12 @@ async function tracedRun(prepared: PreparedRun, execution: Execution, first?: Ru
     };
     const brief = execution.isBrief === true ? (before?.violation ?? undefined) : undefined;
     const outcome = await guarded(execution, () =>
-      prepared.trace(file.line, onEvent, execution.yieldNow, true, execution.explainMs, brief),
+      prepared.trace(file.line, onEvent, execution.yieldNow, {
+        records: true,
+        explainMs: execution.explainMs,
+        brief,
+        passes: before?.violation === null,
+      }),
     );
     if (before !== undefined) {
       await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));

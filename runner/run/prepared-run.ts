@@ -68,12 +68,14 @@ export function preparedRun<T extends ProcessTypes>(
         const make = (spec: RunSpec<T>) => runWorld(run, spec, true, yieldNow);
         return (await runWithTrace(run.spec(), headerOf(run, host), onLine, () => undefined, make)).outcome;
       }),
-    trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS, brief) =>
+    trace: (onLine, onEvent, yieldNow, options = {}) =>
       guarded(async () => {
+        const { records = false, explainMs = MAX_EXPLANATION_MS, brief, passes = false } = options;
         const header = headerOf(run, host);
         const reported = new ReportedEvents<T>(formatters);
-        const subsystem =
-          brief === undefined ? await violatedSubsystem(run, yieldNow) : formatters?.subsystem?.(brief);
+        let subsystem: Subsystem | undefined;
+        if (brief !== undefined) subsystem = formatters?.subsystem?.(brief);
+        else if (!passes) subsystem = await violatedSubsystem(run, yieldNow);
         const states = subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
         const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);

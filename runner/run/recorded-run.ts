@@ -12,20 +12,20 @@ export interface RunMade<T extends ProcessTypes> {
 export async function runWithTrace<T extends ProcessTypes>(
   spec: RunSpec<T>,
   header: TraceHeader,
-  onLine: (line: string) => void,
+  onLine: ((line: string) => void) | null,
   onEvent: (event: TraceEvent) => void,
   make: (traced: RunSpec<T>) => Promise<RunMade<T>>,
 ): Promise<RunMade<T>> {
-  const writer = new TraceWriter(header, onLine);
+  const writer = onLine && new TraceWriter(header, onLine);
   const finished = await make({
     ...spec,
     trace: {
       event(record) {
         onEvent(record);
-        return writer.event(record);
+        return writer?.event(record) ?? true;
       },
     },
   });
-  writer.finish(finished.outcome.result);
+  writer?.finish(finished.outcome.result);
   return finished;
 }

@@ -97,7 +97,7 @@ async function explain(
       timeline.add(event);
     },
     () => Promise.resolve(),
-    true,
+    { records: true },
   );
   const { result, recorded } = outcome;
   if (result.violation === null) throw new Error('nothing is violated');

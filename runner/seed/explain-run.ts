@@ -8,7 +8,6 @@ import { explainWithProgress } from '../explain/explain-waits.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
-import { readTrace } from '../replay/trace-file.ts';
 import { expectReproducedRun, writeTracePage } from '../replay/trace-page.ts';
 import { chooseSeed } from './choose-seed.ts';
 
@@ -47,7 +46,7 @@ export function explainTrace(
       });
     const explanation = await explainWithProgress(opened.prepared, request.forMs, host, interrupt);
     if (!request.page) return { explanation };
-    const run = await expectReproducedRun(file, readTrace(file, host.directory), opened, yieldNow);
+    const run = await expectReproducedRun(file, opened, yieldNow);
     const { path } = await writeTracePage(request, opened, run, host);
     showOnPage(path, explanation, host);
     return { explanation, page: path };

@@ -48,6 +48,7 @@ export function openSystemTrace(
   };
   const stored = failureIn(trace, loaded, recipe, host);
   return {
+    trace,
     prepared: systemRun(loaded, recipe, host),
     codeDigest,
     ...opened,

@@ -5,7 +5,6 @@ import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { EXPORT_FORMATS, formatExport, writeExport } from '../../../runner/replay/export-trace.ts';
 import { isRecordedConfiguration } from '../../../runner/replay/recorded-trace.ts';
-import { readTrace } from '../../../runner/replay/trace-file.ts';
 import {
   eventsOf,
   repeatedRun,
@@ -45,7 +44,7 @@ export async function showTrace(
       else show.lines(lines);
       return EXIT.passed;
     }
-    const trace = readTrace(request.file, host.directory);
+    const { trace } = opened;
     if (request.text && request.format === undefined) {
       const format = request.isStory === true ? storyLines : windowLines;
       const lines = format(eventsOf(trace), request, opened.prepared.vocabulary, show.paint);
@@ -55,8 +54,8 @@ export async function showTrace(
     }
     const isRecorded = isRecordedConfiguration(trace.header.configuration);
     const isRepeatable = opened.isRepeatable ?? true;
-    const again = isRepeatable ? await repeatedRun(trace, opened, yieldNow) : null;
-    const shown = again ?? (await runFromTraceEvents(trace, opened, yieldNow));
+    const again = isRepeatable ? await repeatedRun(opened, yieldNow) : null;
+    const shown = again ?? (await runFromTraceEvents(opened, yieldNow));
     if (request.format !== undefined) {
       const text = formatExport(request.format, opened, shown);
       if (request.text) show.text(text);
