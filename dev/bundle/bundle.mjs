@@ -4,9 +4,9 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { asScript } from './as-script.mjs';
+import { compacted } from './compacted.mjs';
 import { instrumentedSources } from './coverage.mjs';
 import { descriptionOf, mutating } from './mutate.mjs';
-import { withoutComments } from './without-comments.mjs';
 
 /** The absolute path of the repository's root folder. */
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -154,7 +154,7 @@ export default await loadBundle(import.meta, ${JSON.stringify(variant)});
  * @param {string} what is bundled, for the error message
  * @param {string} file the absolute path of the variant
  * @param {boolean} isForDebuggers false if a debugger has no sources to show. The maps then serve only stack traces,
- *   so they are compressed, and the scripts lose their comments.
+ *   so they are compressed, and the scripts lose their comments and indentation.
  * @param {import('esbuild').BuildOptions} options
  * @returns {Promise<Output[]>}
  */
@@ -188,16 +188,25 @@ async function scriptsOf(what, file, isForDebuggers, options) {
   const outputs = new Map(
     Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
   );
-  const files = result.outputFiles.map(async ({ path, text }) => {
-    if (path.endsWith('.map'))
-      return isForDebuggers ? { path, contents: text } : { path: `${path}.gz`, contents: gzipSync(text) };
-    const output = outputs.get(path);
-    if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
+  const texts = new Map(result.outputFiles.map(({ path, text }) => [path, text]));
+  const files = [...texts].map(async ([path, text]) => {
+    if (path.endsWith('.map')) return [];
+    const [output, map] = [outputs.get(path), texts.get(`${path}.map`)];
+    if (output === undefined || map === undefined)
+      throw new Error(`esbuild did not describe its output ${path}`);
     const script = asScript(text, output, path === `${file}.js`);
-    const link = `//# sourceMappingURL=${basename(path)}.map\n`;
-    return { path, contents: isForDebuggers ? script + link : await withoutComments(script) };
+    if (isForDebuggers)
+      return [
+        { path: `${path}.map`, contents: map },
+        { path, contents: `${script}//# sourceMappingURL=${basename(path)}.map\n` },
+      ];
+    const small = await compacted(script, map);
+    return [
+      { path: `${path}.map.gz`, contents: gzipSync(small.map) },
+      { path, contents: small.script },
+    ];
   });
-  return Promise.all(files);
+  return (await Promise.all(files)).flat();
 }
 
 /** Bundles the viewer, the browser script that is embedded in HTML reports, and returns its code. */
