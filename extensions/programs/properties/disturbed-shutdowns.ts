@@ -13,8 +13,18 @@ import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 /** The keys of the faults that send a program its signal. */
 const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
 
-/** A shutdown that still waits for a server this long after its signal is being held up. */
+/** A shutdown that waits for a server this long without a break is being held up. */
 const MIN_WAIT = SECOND;
+
+/** What a program has done since its signal. */
+interface Shutdown {
+  /** Since when it awaits a server's response, or null if it does not. */
+  waitsSince: Micros | null;
+  /** The longest wait that has ended. */
+  longestWait: Micros;
+  /** The ports of its connections to servers. */
+  readonly ports: Set<number>;
+}
 
 /** Finds out whether another fault is in effect on a program between its signal and its exit. */
 export class DisturbedShutdowns implements Monitor<ProcessTypes> {
@@ -28,8 +38,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly heldUpAt = new Map<NodeIndex, Micros>();
   /** When each node's program has last failed to reach a server. */
   private readonly unreachedAt = new Map<NodeIndex, Micros>();
-  /** Until when each node's shutdown has awaited a server's response. It is infinite while it does. */
-  private readonly waitedUntil = new Map<NodeIndex, Micros>();
+  private readonly shutdowns = new WeakMap<RunningProgram, Shutdown>();
   /** When each mock has last injected a fault. */
   private readonly mockFaults = new Map<NodeIndex, Micros>();
 
@@ -54,23 +63,27 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     const program = this.periods.all.length === 0 ? undefined : programOf(this.view.state(node));
     if (program === undefined || program.termination.signalledAt === null || program.hasTerminated) return;
     if (this.hasDamagedConnection(node, program)) this.heldUpAt.set(node, this.view.now);
-    if (
-      program.kernel.ports.established.some(({ side, awaitsResponse }) => side === 'client' && awaitsResponse)
-    )
-      this.waitedUntil.set(node, Infinity);
-    else if (this.waitedUntil.get(node) === Infinity) this.waitedUntil.set(node, this.view.now);
+    const shutdown = this.shutdownOf(program);
+    const connections = program.kernel.ports.established.filter(({ side }) => side === 'client');
+    for (const { sender } of connections) shutdown.ports.add(sender);
+    shutdown.longestWait = this.longestWaitOf(shutdown);
+    shutdown.waitsSince = connections.some(({ awaitsResponse }) => awaitsResponse)
+      ? (shutdown.waitsSince ?? this.view.now)
+      : null;
   }
 
-  isDisturbed(node: NodeIndex, signalledAt: Micros): boolean {
+  isDisturbed(node: NodeIndex, program: RunningProgram, signalledAt: Micros): boolean {
     const { view, contacts } = this;
     const ownSignals = STOPPING_KEYS.map((key) => `${key} ${view.name(node)}`);
     const hasFault = (since: Micros, isAmong: (other: NodeIndex) => boolean): boolean =>
-      this.periods.touching(isAmong).some(({ name, until }) => until >= since && !ownSignals.includes(name));
+      this.periods
+        .touching(isAmong, contacts)
+        .some(({ name, until }) => until >= since && !ownSignals.includes(name));
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
     if (hasFault(signalledAt, (other) => contacts.mayNeed(node, other))) return true;
+    const shutdown = this.shutdownOf(program);
     const isStalled =
-      (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt ||
-      Math.min(this.waitedUntil.get(node) ?? -Infinity, view.now) >= signalledAt + MIN_WAIT;
+      (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt || this.longestWaitOf(shutdown) >= MIN_WAIT;
     if (!isStalled) return false;
     // A server may still be recovering, or keep a lock for another program that a fault has hit.
     const linked = contacts.around([node], this.clients);
@@ -78,9 +91,23 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
       hasFault(signalledAt - SETTLING_TIME, (other) => linked.has(other)) ||
       openSessions(view).some(
         ({ database, session, isOrphaned }) =>
-          isOrphaned && (session.isInTransaction || session.hasSessionState) && linked.has(database),
+          isOrphaned &&
+          (session.isInTransaction || session.hasSessionState) &&
+          linked.has(database) &&
+          // The exit itself has just orphaned the program's own sessions.
+          !(session.client === node && shutdown.ports.has(session.clientPort)),
       )
     );
+  }
+
+  private shutdownOf(program: RunningProgram): Shutdown {
+    const shutdown = this.shutdowns.get(program) ?? { waitsSince: null, longestWait: 0, ports: new Set() };
+    this.shutdowns.set(program, shutdown);
+    return shutdown;
+  }
+
+  private longestWaitOf({ waitsSince, longestWait }: Shutdown): Micros {
+    return Math.max(longestWait, this.view.now - (waitsSince ?? Infinity));
   }
 
   /** Whether a fault that has ended still affects one of a program's connections. */

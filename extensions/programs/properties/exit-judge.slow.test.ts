@@ -1,8 +1,10 @@
+import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { SECOND, defineSystem } from '../../../sim/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
+import { postgres } from '../databases/postgres/postgres.ts';
 import { httpService } from '../services/http-service.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
 import { DISK_FAILED, SHUTDOWN } from './exit-judge.ts';
@@ -179,7 +181,7 @@ it.each([
 
 const STOP = { at: 15 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } } as const;
 
-/** Runs `app`, which executes `handler` on SIGTERM, beside `replica`. Both have a connection to `locks`, which never responds. */
+/** Runs `app`, which executes `handler` on SIGTERM, beside `replica`. Both have a connection to `locks`, which responds only to polls. */
 function stoppedBeside(handler: string, fault: Fault | null, machine?: string) {
   const text = `import net from 'node:net';
     let socket;
@@ -190,7 +192,7 @@ function stoppedBeside(handler: string, fault: Fault | null, machine?: string) {
     app: programWith(text),
     replica: programWith(text),
     locks: programWith(
-      "import net from 'node:net'; net.createServer((s) => s.on('error', () => {})).listen(80);",
+      "import net from 'node:net'; net.createServer((s) => s.on('error', () => {}).on('data', (text) => text.includes('poll') && s.write('!'))).listen(80);",
     ),
     other: programWith('setInterval(() => {}, 60_000);', machine === undefined ? {} : { machine }),
   };
@@ -200,11 +202,13 @@ function stoppedBeside(handler: string, fault: Fault | null, machine?: string) {
 }
 
 const LOCK = "socket.write('lock')";
+const POLL = "setInterval(() => socket.write('poll'), 500)";
 const REFUSED = "net.connect(81, 'locks').on('error', () => {})";
 
 it.each([
   ['waits for a server that a paused replica uses', undefined, LOCK, pauseOf('replica')],
   ['waits for a server without another fault', 'no-crash', LOCK, null],
+  ['keeps polling a server while a replica is paused', 'no-crash', POLL, pauseOf('replica')],
   ['waits for nothing while a replica is paused', 'no-crash', '', pauseOf('replica')],
   ['is refused by a server after its fault', undefined, REFUSED, pauseOf('locks', 5)],
   ['is refused by a server without another fault', 'no-crash', REFUSED, null],
@@ -230,4 +234,16 @@ it.each([
     faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'client', for: SECOND } }, STOP],
   });
   expect(run.violation?.property).toBe(property);
+});
+
+it('does not excuse a shutdown that waits for a lock of its own transaction', async () => {
+  const app = programWith(`import pg from ${JSON.stringify(createRequire(import.meta.url).resolve('pg'))};
+    const pool = new pg.Pool({ host: 'db', user: 'app', database: 'app' });
+    const lock = async () => (await pool.connect()).query('begin; select pg_advisory_xact_lock(1)');
+    process.on('SIGTERM', () => { void lock(); ${FORCED_EXIT} });
+    setTimeout(lock, 10_000);`);
+  const run = await observedRun(defineSystem({ nodes: { db: postgres(), app }, duration: 40 * SECOND }), {
+    faults: [STOP],
+  });
+  expect(run.violation?.seen).toContain('app ended with exit code 1');
 });

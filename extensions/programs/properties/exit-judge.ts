@@ -109,7 +109,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       return excuse(DECLARED_EXIT, seen);
     if (error === null || !isProgrammingError(error.message)) {
       if (isBlanket) return excuse(DECLARED_EXIT, seen);
-      if (shutdown <= MAX_SHUTDOWN && this.shutdowns.isDisturbed(node, view.now - shutdown))
+      if (shutdown <= MAX_SHUTDOWN && this.shutdowns.isDisturbed(node, program, view.now - shutdown))
         return excuse(SHUTDOWN, seen);
       if (this.hasDiskFailed(node, program)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {

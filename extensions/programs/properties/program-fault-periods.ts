@@ -3,6 +3,7 @@ import type { Fault, Micros, NodeIndex, ProcessTypes, WorldView } from '../../..
 import type { FaultPeriod } from '../../../sim/checks/service/fault-periods.ts';
 import { runsAfter } from '../runtime/termination.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
+import type { Contacts } from './contacts.ts';
 import { runningPrograms } from './running-nodes.ts';
 
 /** Records when the faults of a system of programs were active, including those that its mocks inject. */
@@ -21,11 +22,12 @@ export class ProgramFaultPeriods extends FaultPeriods {
       if (kernel.sharesFiles) this.sharingFiles.add(kernel.self);
   }
 
-  /** Returns the faults that hit one of some nodes, or separate two of them. Programs that share files pass faults on to each other. */
-  touching(isAmong: (node: NodeIndex) => boolean): readonly FaultPeriod[] {
+  /** Returns the faults that hit one of some nodes, or separate two of them. Programs that share files pass on their faults, and those of their servers. */
+  touching(isAmong: (node: NodeIndex) => boolean, contacts: Contacts): readonly FaultPeriod[] {
     const { world, sharingFiles } = this;
     const nodes = Array.from({ length: world.nodeCount }, (_, node) => node).filter(isAmong);
-    if (nodes.some((node) => sharingFiles.has(node))) nodes.push(...sharingFiles);
+    if (nodes.some((node) => sharingFiles.has(node)))
+      for (const each of sharingFiles) nodes.push(...contacts.calledBy(each));
     const names = new Set(nodes.map((node) => world.name(node)));
     return this.all.filter(
       ({ sides }) =>

@@ -48,7 +48,7 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
     const linked = contacts.around(this.serversOf(request), clients);
     const matters = (other: NodeIndex): boolean => other === node || linked.has(other);
     return this.periods
-      .touching(matters)
+      .touching(matters, contacts)
       .reduce(
         (end, { until }) => Math.max(end, until),
         Math.max(latestOf(this.disturbedUntil, matters), endOfSilence(view, node)),
@@ -111,7 +111,7 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
   private behind(request: SentRequest, times: ReadonlyMap<NodeIndex, Micros>): Micros {
     const servers = this.serversOf(request);
     const isReached = (other: NodeIndex): boolean =>
-      !this.clients.has(other) && servers.some((server) => this.contacts.mayNeed(server, other));
+      !this.clients.has(other) && servers.some((server) => this.contacts.calledBy(server).has(other));
     return latestOf(times, (other) => other === request.node || isReached(other));
   }
 }
