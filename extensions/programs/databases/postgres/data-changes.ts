@@ -19,7 +19,7 @@ export interface StoredCode {
   readonly database: string;
   /** Whether a statement that reports no rows can have written some. */
   readonly hasTriggers: boolean;
-  /** Whether a view or a watched query reads the clock or calls a stored function, which can do anything. */
+  /** Whether a view, a policy or a watched query reads the clock or calls a stored function, which can do anything. */
   readonly isOpaque: boolean;
 }
 
