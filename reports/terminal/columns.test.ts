@@ -93,3 +93,7 @@ it('wraps JSON that is wider than a line, so that its last fields stay', () => {
     '"after":"offline"}',
   ]);
 });
+
+it('adds no space to JSON that it truncates', () => {
+  expect(wrapToLines(1, '{"ids":"1,2,3456789"}', 16)).toEqual(['{"ids":"1,2,345…']);
+});

@@ -121,10 +121,12 @@ export function truncate(text: string, width: number): string {
 /** Wraps a text into at most `maxLines` lines, and truncates the last one if necessary. JSON breaks after commas. */
 export function wrapToLines(maxLines: number, text: string, width: number): string[] {
   const part = new RegExp(`.{1,${width}}$|.{1,${width - 1}},|.+`, 'gu');
-  const lines = wrapped(text, width).flatMap((line) => line.match(part) ?? line);
+  const lines = wrapped(text, width).flatMap((line) =>
+    (line.match(part) ?? [line]).map((piece, at, all) => (at === all.length - 1 ? `${piece} ` : piece)),
+  );
   const shown =
-    lines.length > maxLines ? [...lines.slice(0, maxLines - 1), lines.slice(maxLines - 1).join(' ')] : lines;
-  return shown.map((line) => truncate(line, width));
+    lines.length > maxLines ? [...lines.slice(0, maxLines - 1), lines.slice(maxLines - 1).join('')] : lines;
+  return shown.map((line) => truncate(line.replace(/ $/, ''), width));
 }
 
 function wrapCell(cell: Cell, { maxWidth }: Column): Cell[] {
