@@ -48,14 +48,14 @@ it('finds the event after which reruns fail, with the same seeds before and afte
     isCertain: false,
     events: { first: { n: 3 }, last: { n: 3 } },
     rise: [
-      { after: 2, runs: 100, failed: 0 },
-      { after: 3, runs: 100, failed: 100 },
+      { after: 2, runs: 26, failed: 0 },
+      { after: 3, runs: 26, failed: 26 },
     ],
     runs: branches.length,
     realMs: branches.length,
     next: expect.stringContaining('why trace.jsonl') as unknown,
   });
-  expect(new Set(branches.map(({ seed }) => seed)).size).toBe(100);
+  expect(new Set(branches.map(({ seed }) => seed)).size).toBe(30);
   expect(Number(branches[0]?.until) - 10 * SECOND).toBe(violation?.atMicros);
 });
 

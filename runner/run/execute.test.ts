@@ -110,9 +110,12 @@ describe('a run that violates a property', () => {
     expect(sandbox.stdout).toMatch(/^npm run sim -- replay \S+ --mutant no-noop$/m);
   });
 
-  it('is executed only once if the trace was requested anyway', async () => {
+  it('is repeated only once for its report if the trace was requested anyway', async () => {
     expect(await run('--seed', '17', '--trace')).toBe(1);
-    expect(bench.runs).toEqual([{ seed: 17, traced: true }]);
+    expect(bench.runs).toEqual([
+      { seed: 17, traced: true },
+      { seed: 17, traced: true },
+    ]);
   });
 
   it('is reported even where its files cannot be written, exit code 2', async () => {

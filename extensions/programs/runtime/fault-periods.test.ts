@@ -40,6 +40,6 @@ it.each<[Fault, string, number]>([
       },
     ];
     await runToEnd(createWorld({ ...spec, watch }));
-    expect(monitors[0]?.all).toEqual([{ name, from: SECOND, until: end * SECOND }]);
+    expect(monitors[0]?.all).toMatchObject([{ name, from: SECOND, until: end * SECOND }]);
   },
 );

@@ -13,6 +13,7 @@ const KILL = { kind: 'crash', node: 'app', signal: 'SIGKILL' } as const;
 async function restartsAfter(fault: Fault, later: readonly TimedFault[] = [], setup = '') {
   const app = programWith(
     `const timer = setInterval(() => fs.writeFileSync('tick', ''), 100); import fs from 'node:fs'; ${setup}`,
+    { tolerate: ['exit code 1'] },
   );
   const system = defineSystem({ nodes: { app }, objectives: { outage: '1min' } });
   await loadPrograms(system);

@@ -25,7 +25,7 @@ async function started() {
     {
       name: 'shop',
       server,
-      watched: { check, stateOutcome: null, emptyTables: { record() {} } },
+      watched: { check, stateOutcome: null, emptyTables: { record() {} }, results: { record() {} } },
       transactions: 0,
     },
     program,
