@@ -41,9 +41,9 @@ export function readHistory(
   const shapes = new Uint8Array(count);
   const plain: PlainValue[] = [];
   for (let i = 0, version = 0; i < count; i += 1) {
- version += columns.distances.number();
- events[i] = versions[version] ?? 0;
-}
+    version += columns.distances.number();
+    events[i] = versions[version] ?? 0;
+  }
   let [integer, last] = [0, 0];
   for (let i = 0; i < count; i += 1) {
     const code = columns.codes.number();
