@@ -37,7 +37,7 @@ workload: { clients: 2, rate: 5/s }
 duration: 40s
 faults: [{ at: 12s, transfer: {} }, { at: 15s, crash: '@follower', for: 15s }]`;
     const summary = await summaryOf(keys, seeds);
-    expect(summary).toContain('happened 1 transfer, 1 snapshot installed');
+    expect(summary).toContain('happened 1 transfer request, 1 snapshot installed');
     expect(summary).toContain('– membership changes not exercised');
   });
 
