@@ -28,7 +28,7 @@ const TOOLING = [
     'dev/bundle/as-script.mjs',
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
-    'dev/bundle/without-comments.mjs',
+    'dev/bundle/compacted.mjs',
     'dev/debugger/debug-session.mjs',
     'dev/debugger/debugged-systems.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
