@@ -72,6 +72,7 @@ const recorded = {
   twice: [moved('from', -10), rows('notes', 2)],
 };
 const mail = (count: number) => inKind('mail', rows('mail.messages', count));
+const endedSession = { ...counted(1), removed: counted(1).added, added: [] };
 const token = { table: 'tokens', kind: 'sql', removed: [{ id: 1 }], added: [] } as const;
 
 it.each<[string, Case, string[]]>([
@@ -150,6 +151,20 @@ it.each<[string, Case, string[]]>([
     [],
   ],
   [
+    'a logout that succeeds, and leaves its session',
+    { once: [endedSession], twice: [endedSession], seen: outcome({ A: 200 }, []) },
+    ['doubtful half-done'],
+  ],
+  [
+    'a success without a new cache entry',
+    {
+      once: [moved('to', 5), counted(1)],
+      twice: [moved('to', 10), counted(1)],
+      seen: outcome({ A: 200 }, [moved('to', 5)]),
+    },
+    ['minor half-done'],
+  ],
+  [
     'a mail that is sent again',
     {
       once: [mail(1), moved('to', 5)],
@@ -204,7 +219,14 @@ it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
     SAME_WRITES,
     'major repeat',
   ],
-  ['a toggle', 'PUT', [], SAME_WRITES, 'minor repeat'],
+  ['a toggle', 'PUT', [], SAME_WRITES, 'doubtful repeat'],
+  [
+    'a second job',
+    'PUT',
+    [set, rows('notes', 1), inKind('redis', inserted('cache.jobs', { key: 'job', expires: null }))],
+    SAME_WRITES,
+    'doubtful repeat',
+  ],
   ['a second line in a log', 'PUT', [set, rows('notes', 2)], SAME_WRITES, 'minor repeat'],
   ['a second row from a webhook', 'POST', [set, rows('notes', 2)], SAME_WRITES, 'major repeat'],
   [

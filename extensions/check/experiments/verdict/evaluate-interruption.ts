@@ -154,7 +154,14 @@ export function evaluateInterruption(
       : (isOnlyMail && fault.kind !== 'break-before') || hasOnlySpentToken(subjects.A.request, outcome));
   const losesMail =
     isOnlyMail && isRetryServed && !isHealed && major.some(({ kind }) => kind === 'missing rows');
-  const isDoubtful = losesMail || (!isFailed && major.length > 0 && (isOnlyMail || isResent));
+  // A key that should have been deleted or changed may be a session or a lock, and not a cache entry.
+  const isStale = (each: Difference): boolean =>
+    each.expires &&
+    (each.kind === 'not deleted' || each.kind === 'value') &&
+    !roles.isCounter(each) &&
+    !isMiddleware(each);
+  const isDoubtful =
+    losesMail || (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(isStale)));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
@@ -222,11 +229,11 @@ export function evaluateRepetition(
     (each) => !each.expires && !roles.isCounter(each) && !roles.isMiddleware(each),
   );
   const reported = major.length > 0 ? major : all;
-  // A second notification of a PUT is common, and harmless. So is a second token of a login.
+  // A second notification of a PUT is common, and often harmless. A second token of a login always is.
   const isHarmless = (each: Difference): boolean =>
     (each.kind === 'extra rows' && (each.data === 'mail' || each.data === 'redis')) ||
     (route.startsWith('PUT ') && isIssuedToken(each, twice));
-  const isMinor = /^(?:PUT|DELETE) /.test(route) && major.every(isHarmless);
+  const isMinor = (/^(?:PUT|DELETE) /.test(route) && major.every(isHarmless)) || isToggle(done, again);
   return {
     id: `repeat ${route}`,
     ...middlewareAlias('repeat', reported, roles.isMiddleware),
@@ -236,8 +243,8 @@ export function evaluateRepetition(
       reported.map(({ table }) => table),
     ),
     title: route,
-    harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),
-    ...(isMinor && major.some(({ data }) => data === 'mail') && { isDoubtful: true }),
+    harm: isMinor ? HARM.minor : harmOf(major, HARM.duplicate),
+    ...(isMinor && major.some((each) => !isIssuedToken(each, twice)) && { isDoubtful: true }),
     expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],
     seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
     calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0, {

@@ -349,3 +349,20 @@ it.each([
     );
   },
 );
+
+it.each([
+  ['a new token', { token: 'e'.repeat(40) }, true],
+  ['only an id', { id: 'e'.repeat(40) }, undefined],
+])('judges a double click whose responses have %s', (_name, fields, isDoubtful) => {
+  const body = JSON.stringify(fields);
+  const seen = outcome(BOTH, [paid], { bodies: { A: body, B: body } });
+  expect(evaluate({ ...claimed, seen })?.isDoubtful).toBe(isDoubtful);
+});
+
+it('doubts a race in which the refused request has sent a mail too', () => {
+  const mails = (...values: string[]) => inKind('mail', rows('mail.messages', ...values));
+  const once = [paid, mails('welcome')];
+  const seen = outcome(FIRST, [paid, mails('welcome', 'welcome')]);
+  const finding = evaluate({ once, twice: outcome(FIRST, once), seen });
+  expect(finding).toMatchObject({ harm: 0, isDoubtful: true });
+});

@@ -16,6 +16,7 @@ import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from 
 import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
 import { fieldOf, findSharedField } from './responses.ts';
+import { haveBothGotToken } from './tokens.ts';
 
 const BOTH: readonly ActorName[] = ['A', 'B'];
 const CREATED = 201;
@@ -90,7 +91,10 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
       refused.length === 0 && promisesBoth(evidence, outcome) && !isAboutIgnoredData(evidence, race)
         ? HARM.bothSucceed
         : HARM.minor;
-    return raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
+    const finding = raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
+    return refused.length === 0 && haveBothGotToken(subjects.A.request, outcome)
+      ? doubtful(finding)
+      : finding;
   }
   const ofResponses = major.length === 0 ? evaluateResponses(evidence, race) : null;
   if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
@@ -121,7 +125,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
     differences,
     ...(alone !== undefined && { alone }),
   });
-  return isToggledOnce && major.length > 0 ? doubtful(finding) : finding;
+  return major.some(({ data }) => isToggledOnce || data === 'mail') ? doubtful(finding) : finding;
 }
 
 /** Evaluates an interleaving whose data are right. */
