@@ -10,6 +10,7 @@ import type { UnsyncedWrites } from '../shared/kept-writes.ts';
 import { MAY_CHANGE_SYNCS, findUnsyncedWrites } from './unsynced-writes.ts';
 import { allowLogin } from './accounts.ts';
 import { Conversation } from './conversation.ts';
+import { refuseMysqlSyntax } from './mysql-syntax.ts';
 import type { AdminSession } from './admin-session.ts';
 import { COMMAND, PORT, encodePacket, rowsOf } from './protocol.ts';
 import { clockOf, nextRoundInput } from '../shared/server/server-process.ts';
@@ -173,7 +174,10 @@ export class MariaMachine {
     // Responses on a connection stay in order.
     client.respondsAt = Math.max(kernel.now + service, client.respondsAt + 1);
     const error = conversation.takeError();
-    if (error !== null) this.sessions.onError(client.session, error);
+    if (error !== null) {
+      this.sessions.onError(client.session, error);
+      refuseMysqlSyntax(error);
+    }
     if (statement === null)
       this.sessions.onResponse(client.session, conversation.isInTransaction, client.respondsAt);
     kernel.after(client.respondsAt - kernel.now, () => {

@@ -181,3 +181,28 @@ it('has a test server whose snapshots restore every kind of value', async () => 
 it.each([{}, { database: '' }])('refuses the options %j', (options) => {
   expect(() => mariadb(options)).toThrow('name the database');
 });
+
+it.each([
+  ['select * from accounts for share', 'FOR SHARE'],
+  ["select words->>'$.a' from notes", 'the operator -> or ->>'],
+  [
+    'insert into accounts (id) values (1) as new on duplicate key update id = new.id',
+    'a row alias in INSERT',
+  ],
+  ["select 'a' collate utf8mb4_0900_ai_ci", 'utf8mb4_0900_ai_ci'],
+])('refuses %s, which works only on MySQL', async (statement, feature) => {
+  const run = simulate(1, async (world) => {
+    await world.start('db', db);
+    await (
+      await sessionOf('root')
+    )(statement);
+  });
+  await expect(run).rejects.toThrow(`uses ${feature} of MySQL, which is not simulated`);
+});
+
+it('passes any other syntax error to its client', async () => {
+  await simulate(1, async (world) => {
+    await world.start('db', db);
+    expect(await (await sessionOf('root'))('select * from accounts for shares')).toBe('error 1064');
+  });
+});
