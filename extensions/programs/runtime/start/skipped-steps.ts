@@ -6,8 +6,10 @@ import { recordObligation } from '../../properties/audit/node-obligations.ts';
 import type { Code } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
 
-/** The steps whose whole effect is the built files. */
-const BUILD_STEP = /\b(?:tsc|build|compile|clean|swc|babel|esbuild|tsup|rollup|webpack|rimraf|rm)\b/;
+const BUILD_STEP = /\b(?:tsc|build|compile|swc|babel|esbuild|tsup|rollup|webpack)\b/;
+
+/** Beside a build, such a step only removes the earlier built files. */
+const CLEAN_STEP = /\b(?:clean|rimraf|rm)\b/;
 
 /** The usual names of a folder with built files. */
 const OUTPUT_FOLDERS = ['dist', 'build', 'built', 'out'];
@@ -41,7 +43,8 @@ export function obligationOf(
   const root = packageRootOf(dirname(entry));
   const built = relative(root, entry).replaceAll(sep, '/');
   const [folder = '', ...rest] = built.split('/');
-  const isBuilt = OUTPUT_FOLDERS.includes(folder) || skipped.some((step) => BUILD_STEP.test(step));
+  const build = skipped.find((step) => BUILD_STEP.test(step));
+  const isBuilt = OUTPUT_FOLDERS.includes(folder) || build !== undefined;
   const isChecked =
     isBuilt && rest.length > 0 && folder !== 'src' && !entry.split(sep).includes('node_modules');
   const source = isChecked ? newestSourceIn(join(root, 'src')) : null;
@@ -51,7 +54,14 @@ export function obligationOf(
     const remedy = `Lockstep runs no build step: ${skipped.length === 0 ? 'build the project' : `run ${steps}`} first.`;
     return (node) => doubt(`the build of ${node}`, `because ${cause}`, remedy);
   }
-  const others = skipped.filter((step) => source === null || !BUILD_STEP.test(step));
+  if (build !== undefined && source === null && folder !== 'src') {
+    const cause = `because it skips '${build}', and ${built} cannot be compared with sources in src/`;
+    const remedy = 'Build the project first, and give program() only the last command.';
+    return (node) => doubt(`the build of ${node}`, cause, remedy);
+  }
+  const others = skipped.filter(
+    (step) => source === null || !(BUILD_STEP.test(step) || CLEAN_STEP.test(step)),
+  );
   if (others.length === 0) return null;
   const remedy =
     "Lockstep runs only the last command. Build first, and give migrations to the database's node.";
