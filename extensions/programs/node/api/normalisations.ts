@@ -3,7 +3,7 @@ export const NORMALISATIONS: Readonly<Record<string, string>> = {
   'the machine':
     'It is Linux on x64, with one processor and no terminal. `navigator.userAgent` has no version.',
   'memory and CPU time':
-    'Memory statistics are constant, CPU time is zero, and `Buffer.allocUnsafe` returns zeros.',
+    'Memory statistics are constant, CPU time is zero, and `Buffer.allocUnsafe` returns fixed bytes.',
   'garbage collection': 'A `WeakRef` keeps its target, and a `FinalizationRegistry` never calls back.',
   randomness:
     'Random numbers, UUIDs, new keys, and the random parts of signatures and encryption follow from the seed.',

@@ -29,17 +29,21 @@ import { unsupportedError } from '../unsupported/unsupported.ts';
 
 const MAX_BYTES = 2 ** 31 - 1;
 
-/** Matches the devices that every Linux has, and the simulated machine lacks. */
-const DEVICE = /^\/dev\/(?:null|zero|full|u?random|std(?:in|out|err)|fd\/\d+)$/;
+/** Matches the devices and the kernel's files that every Linux has, and the simulated machine lacks. */
+const SPECIAL_FILE = /^\/(?:dev\/(?:null|zero|full|u?random|std(?:in|out|err)|fd\/\d+)$|proc\/|sys\/)/;
 
-/** Opens a file. For a device, the error ends the run unless the program catches it. */
+/** Opens a file. For a special file, the error ends the run unless the program catches it. */
 function openFile(path: string, flags: number, mode: number): number {
   try {
     return files().openFile(path, flags, mode);
   } catch (error) {
-    if (!DEVICE.test(path)) throw error;
+    if (!SPECIAL_FILE.test(path)) throw error;
     throw Object.assign(
-      unsupportedError(`the device ${path}`, 'Use a file or a stream of the process.', openFile),
+      unsupportedError(
+        `the special file ${path}`,
+        'Use a regular file, or the modules os and process.',
+        openFile,
+      ),
       error,
     );
   }

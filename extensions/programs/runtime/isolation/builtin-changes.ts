@@ -1,4 +1,4 @@
-import { zeroUnsafeBuffers } from '../patches/unsafe-buffers.ts';
+import { fillUnsafeBuffers } from '../patches/unsafe-buffers.ts';
 import { SharedObjects } from './shared-objects.ts';
 import type { PropertyChange } from './shared-objects.ts';
 import { adoptImplicitGlobals, removeFreeNames } from './free-names.ts';
@@ -100,7 +100,7 @@ export function watchInEveryRun(values: readonly unknown[]): void {
  */
 export function isolate(program: IsolatedProgram): void {
   guardDefinitions();
-  zeroUnsafeBuffers(() => isInStep);
+  fillUnsafeBuffers(() => isInStep);
   if (run === null) {
     run = new RunIsolation();
     watchInEveryRun(watchedGlobals);

@@ -1,10 +1,16 @@
 let isPatched = false;
 
+/** What an uninitialized buffer contains. Zeros would hide that a program has not written a byte. */
+const GARBAGE = 0xa5;
+
+/** From this size on, `malloc` maps fresh pages, which have zeros, and take no memory until they are used. */
+const MAPPED_BYTES = 128 * 1024;
+
 /**
- * Fills the uninitialized buffers of programs with zeros. Some drivers send such bytes as padding, and the real
+ * Gives the uninitialized buffers of programs a fixed content. Some drivers send such bytes as padding, and the real
  * memory would make their runs differ.
  */
-export function zeroUnsafeBuffers(isInProgram: () => boolean): void {
+export function fillUnsafeBuffers(isInProgram: () => boolean): void {
   if (isPatched) return;
   isPatched = true;
   for (const name of ['allocUnsafe', 'allocUnsafeSlow'] as const) {
@@ -12,8 +18,7 @@ export function zeroUnsafeBuffers(isInProgram: () => boolean): void {
     // This is not an arrow function, because packages call it with `new`.
     const allocate: typeof real = function (size) {
       if (!isInProgram()) return real(size);
-      // Small buffers still share Node's pool, and large ones take no memory until they are used.
-      return size < Buffer.poolSize ? real(size).fill(0) : Buffer.alloc(size);
+      return size < MAPPED_BYTES ? real(size).fill(GARBAGE) : Buffer.alloc(size);
     };
     Buffer[name] = Object.defineProperty(allocate, 'name', { value: name });
   }
