@@ -83,7 +83,7 @@ it.each([
   [`${PACKAGE_ON_DISK}; require('made')`, 'the field exports of made'],
   ["require('child_process').fork('child.js', { execArgv: ['-r', './app.js'] })", 'the option -r of node'],
   ["require('fs').writeFileSync('/dev/null', '')", '/dev/null'],
-  ["require('fs').readFileSync('/proc/meminfo')", '/proc/meminfo'],
+  ["require('fs').readFileSync('/proc/meminfo')", 'the special file /proc/meminfo'],
 ])('refuses %s', async (code, message) => {
   await expect(logsOfApp(code)).rejects.toThrow(message);
 });
