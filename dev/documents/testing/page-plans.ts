@@ -1,3 +1,5 @@
+import { ROOT } from './readme.ts';
+
 /** What following a page needs beyond its own blocks. */
 export interface PagePlan {
   /** Set if every command runs as written, and every block is a command, a file, a change or a transcript that must match. */
@@ -18,6 +20,13 @@ export interface PagePlan {
 
 const PACKAGE = 'node_modules/lockstep';
 const CHECK_IN_PLACE = [/check --in-place/, 'extensions/check/in-place/check-in-place.slow.test.ts'] as const;
+
+const SCHEDULER = `import { defineSystem, httpClient, postgres, program } from "lockstep";
+const instance = (NAME: string) => program("./scheduler.mjs", { env: { NAME } });
+export default defineSystem({
+  nodes: { db: postgres({ schema: "./scheduler.sql" }), a: instance("a"), receiver: instance("receiver"), ann: httpClient() },
+  requests: { ann: [{ url: "http://a/jobs", method: "POST" }] },
+});`;
 
 /** The plans by the paths of their pages. Any other page is followed with the defaults. */
 export const PLANS: Readonly<Record<string, PagePlan>> = {
@@ -92,6 +101,16 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
   'docs/your-code/explore.md': { failing: { 'late-copy': 1 } },
   'docs/your-code/go.md': { elsewhere: [[/--system/, 'examples/hashicorp-raft/system.long.test.ts']] },
   'docs/your-code/go-test.md': { elsewhere: [[/go test/, 'dev/released/go-test.long.test.ts']] },
+  'docs/your-code/program-faults.md': {
+    before: {
+      '--scenario': [
+        `mkdir -p jobs/node_modules && ln -s '${ROOT}/node_modules/pg' jobs/node_modules`,
+        `cp '${ROOT}'/extensions/programs/calls/trials/testing/scheduler.* jobs`,
+        `echo '${SCHEDULER}' >jobs/system.ts`,
+      ],
+    },
+    scenario: { system: './jobs/system.ts', duration: '30s' },
+  },
   'docs/your-code/program-files.md': {
     after: ['npx lockstep --system ./two-counters.ts --seeds 1..20 --no-shrink # exit code 1'],
   },
