@@ -89,8 +89,8 @@ function waitsOfCampaigns(seed: number, scale: number): Wait[] {
     {
       name: 'protocol: library',
       before:
-        'node_modules/.bin/esbuild library.ts --bundle --format=esm --packages=external --outfile=library.js',
-      command: 'node library.js',
+        `node_modules/.bin/esbuild library.ts --bundle --format=esm --packages=external --outfile=${runs}.js`,
+      command: `node ${runs}.js`,
       plain: protocol,
     },
   ].map((wait) => ({ ...wait, files }));

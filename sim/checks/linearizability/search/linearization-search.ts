@@ -12,10 +12,13 @@ import type { OperationSpan, Timeline } from './timeline.ts';
 import { Path } from './path.ts';
 
 /**
- * The number of dead ends (configurations without a linearization) after which the search starts to prune by
+ * The number of dead ends (configurations without a linearization) in a row after which the search starts to prune by
  * lookahead. In easy searches, lookahead costs more than it saves.
  */
 const LOOKAHEAD_FROM = 32;
+
+/** The number of further returns for which the lookahead then stays on. */
+const LOOKAHEAD_FOR = 512;
 
 /** The state id shared by all states that no operation can observe: see {@link Lookahead.isUnobservable}. */
 const UNOBSERVABLE = -1;
@@ -64,6 +67,8 @@ export class LinearizationSearch<State, Input, Output> {
   private readonly kindSeen: number[] = [];
   private readonly kindRequired: boolean[] = [];
   private scan = 0;
+  private deadEndsSinceProgress = 0;
+  private looksAheadUntil = 0;
 
   constructor(model: SequentialModel<State, Input, Output>, timeline: Timeline<State, Input, Output>) {
     this.model = model;
@@ -86,7 +91,10 @@ export class LinearizationSearch<State, Input, Output> {
     const { returns } = this.timeline;
     while (!path.isEmpty) {
       const frame = path.top;
-      if (frame.frontier > this.furthest) this.furthest = frame.frontier;
+      if (frame.frontier > this.furthest) {
+        this.furthest = frame.frontier;
+        this.deadEndsSinceProgress = 0;
+      }
       if (frame.frontier === returns.length) return true;
       if (budget.left <= 0) return null;
       if (frame.stage === STAGE.arriving) {
@@ -98,6 +106,8 @@ export class LinearizationSearch<State, Input, Output> {
       }
       if (this.tryNext(frame, returns[frame.frontier] ?? missing('result'), budget)) continue;
       this.dead.add(positionOf(frame), frame.stateId, path.bits, path.sets(frame));
+      this.deadEndsSinceProgress += 1;
+      if (this.deadEndsSinceProgress >= LOOKAHEAD_FROM) this.looksAheadUntil = this.furthest + LOOKAHEAD_FOR;
       this.backtrack();
     }
     return false;
@@ -324,7 +334,7 @@ export class LinearizationSearch<State, Input, Output> {
     const position = positionOf(frame);
     const sets = path.sets(frame);
     if (dead.has(position, frame.stateId, path.bits, sets)) return true;
-    if (dead.size < LOOKAHEAD_FROM) return false;
+    if (frame.frontier >= this.looksAheadUntil) return false;
     const { frontier, state } = frame;
     const required = slots.operationsIn(path.bits, sets, path.setLength);
     const optional = slots.operationsIn(path.bits, sets + path.setLength, path.setLength);
