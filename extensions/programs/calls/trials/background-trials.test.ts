@@ -107,6 +107,15 @@ it('aims at a poll that only faults give a result, and at the call after it', ()
   ]);
 });
 
+it('loses no response after such a poll while a stall waits for its takeover', () => {
+  const { faults } = inputOf(1, {
+    calibration: { callGaps: [GAPS[0], gap('retries', 'idle poll', 'none')] },
+  }).plan;
+  const stall = faults.findLast(({ fault }) => fault.kind === 'pause');
+  const loss = faults.find(({ after }) => after?.state === 'result after retries');
+  expect(loss.at).toBeGreaterThanOrEqual(stall.at + stall.fault.for);
+});
+
 it('sends a request that refers to the work into the gap', () => {
   const { plan } = inputOf(1, { calibration: { callGaps: [GAPS[0]] } });
   expect(plan.requests.find(({ after }) => after)).toMatchObject({

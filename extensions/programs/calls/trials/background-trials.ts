@@ -125,6 +125,8 @@ class TrialWriter {
   readonly requests: TimedRequest[] = [];
   /** The time at which the last trial is over. */
   end: Micros;
+  /** The time at which the last stall is over. */
+  private stallsEnd: Micros;
   private readonly choices: ServiceChoices;
   private readonly stream: Stream;
   private readonly supply: WorkRequests;
@@ -139,6 +141,7 @@ class TrialWriter {
     this.supply = new WorkRequests(choices.repeatable);
     // The first requests still open connections.
     this.end = run.start + SECOND / 2;
+    this.stallsEnd = run.start;
     const serviceTime = choices.calibration?.serviceTime ?? 0;
     this.spacing = Math.max(MIN_SPACING, Math.ceil((3 * serviceTime) / MILLISECOND) * MILLISECOND);
   }
@@ -175,30 +178,31 @@ class TrialWriter {
       this.faults.push({ at, after: takeover, fault: { kind: 'heal', target: 'all' } });
     }
     this.end = sentAt + length;
+    if (action === 'stall') this.stallsEnd = this.end;
   }
 
   /**
    * Aims at the polls that have had no result without faults, such as a search for failed jobs, and at the unknown call that
-   * follows each. Only other faults give them a result, so these trials wait beside them, until the given time.
+   * follows each. Only other faults give them a result, so these trials wait beside them, until the given time. No response
+   * is lost before the stalls are over, because that would be the one with which another program takes the work over.
    */
   addIdlePolls(until: Micros): void {
     const { calibration, trialKinds = [] } = this.choices;
     const polls = (calibration?.callGaps ?? []).filter(
       ({ origin, hasResponse }) => origin === 'idle poll' && hasResponse,
     );
-    const { start: at } = this.run;
-    const within = until - at - IDLE_POLLS.hold;
-    if (within <= 0) return;
     for (const { pattern } of this.stream.shuffle(polls).slice(0, IDLE_POLLS.max)) {
       const add = (
+        at: Micros,
         state: string,
         fault: Fault & { readonly kind: 'holdResponse' | 'loseResponse' },
       ): void => {
-        if (trialKinds.includes(fault.kind))
+        const within = until - at - IDLE_POLLS.hold;
+        if (within > 0 && trialKinds.includes(fault.kind))
           this.faults.push({ at, after: { state: state + pattern, within }, fault });
       };
-      add(RESULT, { kind: 'holdResponse', node: PEER, for: IDLE_POLLS.hold });
-      add(NEXT_RESULT, { kind: 'loseResponse', node: PEER });
+      add(this.run.start, RESULT, { kind: 'holdResponse', node: PEER, for: IDLE_POLLS.hold });
+      add(this.stallsEnd, NEXT_RESULT, { kind: 'loseResponse', node: PEER });
     }
   }
 }
