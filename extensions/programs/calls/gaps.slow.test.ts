@@ -149,3 +149,8 @@ it.each([
 ])('does not say so of %s for %s', async (command, url) => {
   expect(await workOf(command, url)).toEqual(['30 write commands to cache']);
 });
+
+it('does not say so of a script that writes, and returns nil', async () => {
+  const lines = await workOf('EVAL return(redis.call("incr","n")==1) 0', 'http://app/a');
+  expect(lines.join(' ')).toMatch(/^1 write command to cache$/);
+});

@@ -93,8 +93,9 @@ class WorkMonitor implements Monitor<ProcessTypes> {
 
   private onCall({ committed, kind, server, operation }: Call): void {
     if (kind === 'http' || kind === 'smtp') return;
-    // The writes of a function are unknown.
-    if (operation.reads.length + operation.writes.length === 0 && operation.shape.startsWith('select'))
+    // The writes of a function are unknown, and so are those of a script, whatever it returns.
+    const { reads, writes, shape } = operation;
+    if (shape === 'EVAL' || (reads.length + writes.length === 0 && shape.startsWith('select')))
       this.recordRequestedWork();
     for (const write of committed) {
       const [table = ANY_TABLE, ...others] = write.operation.writes;
