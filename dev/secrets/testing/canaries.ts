@@ -47,7 +47,7 @@ const ANY_PIECE = new RegExp(PIECES.map(({ piece }) => escapeRegExp(piece)).join
 export function unpacked(text: string): readonly string[] {
   const parts = [
     ...Array.from(
-      text.matchAll(/\beJ[\w+/]{40,}=*/g),
+      text.matchAll(/(?<![\w+/])eJ[\w+/]{40,}=*/g),
       ([packed]) =>
         () =>
           inflateSync(Buffer.from(packed, 'base64')),
