@@ -6,5 +6,7 @@ export default defineSystem({
   nodes: { ann: worker, bob: worker, eve: worker },
   duration: 60 * SECOND,
   faults: [],
+  // Most calls end with their own process, so none is sure to be served.
+  defaultProperties: false,
   properties: [oneOwner({ ask: 'work' })],
 });
