@@ -23,8 +23,6 @@ const V8_FLAGS = [
   '--no-flush-bytecode',
   // Every core already has a worker.
   '--no-parallel-scavenge',
-  // The command sets this too; see `cli/launch.mjs`.
-  ...(process.versions.node.startsWith('20.') ? ['--max-inlined-bytecode-size-cumulative=300'] : []),
 ];
 for (const flag of V8_FLAGS) setFlagsFromString(flag);
 

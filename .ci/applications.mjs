@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname } from 'node:path';
 import { sim } from './command.mjs';
-import { nodeOf } from './node-version.mjs';
 
 /**
  * `node .ci/applications.mjs NAME` installs a published application from `dev/applications` and simulates its
@@ -13,7 +11,6 @@ import { nodeOf } from './node-version.mjs';
 const [name = ''] = process.argv.slice(2);
 const INSTALLED = `build/ci/applications/${name}`;
 const cwd = `${INSTALLED}/${name}`;
-const node = nodeOf('22');
 
 // The ratio benchmark measures the application only if this marker file exists.
 const marker = `${INSTALLED}/installed`;
@@ -22,7 +19,6 @@ for (const path of [name, 'application-system.mjs', 'round-trip.mjs'])
   cpSync(`dev/applications/${path}`, `${INSTALLED}/${path}`, { recursive: true });
 const env = {
   ...process.env,
-  PATH: `${dirname(node)}${delimiter}${process.env['PATH']}`,
   NEXT_TELEMETRY_DISABLED: '1',
 };
 execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, env, stdio: 'inherit' });
@@ -31,7 +27,7 @@ writeFileSync(marker, '');
 
 const options = ['--system', `${cwd}/system.mjs`, '--seed', '1', '--no-shrink', '--out', `${INSTALLED}/out`];
 const hashes = [1, 2].map(() => {
-  const { status, document, seconds } = sim([...options, '--require-complete'], node);
+  const { status, document, seconds } = sim([...options, '--require-complete']);
   assert.equal(status, 0, JSON.stringify(document.violation ?? document.error ?? document, null, 2));
   console.log(`${name}: hash ${document.hash} in ${seconds.toFixed(1)} s`);
   return document.hash;

@@ -8,7 +8,7 @@ import { nodeOf } from './node-version.mjs';
  * hash, event count and verdict in two processes, alone and after other seeds, with one or two threads, and
  * on each given Node version. Different seeds must give different hashes.
  */
-const versions = process.argv.slice(2).filter((version) => !process.version.startsWith(`v${version}.`));
+const versions = process.argv.slice(2);
 const SEEDS = ['1', '42', '9007199254740991', 'a seed of text'];
 const ONE_PROPERTY = ['--properties', 'no-crash'];
 

@@ -19,18 +19,8 @@ import { shardOf } from './shard.mjs';
  * @property {() => readonly JobTask[]} tasks
  */
 
-const NODE_VERSIONS = [20, 22, 24, 26];
-
-/**
- * The Node versions on which a program must have identical runs, whichever packages and databases it uses.
- */
-const LIBRARY_VERSIONS = [20, 22, 24];
-
-/** The newer of the two supported releases of Go. The other jobs use the older one. */
-const NEXT_GO = 'go1.27.3';
-
-/** The folders whose tests compare the simulation with the Node that runs them. */
-const SAME_AS_NODE = 'extensions/programs/node/ extensions/programs/runtime/';
+/** The oldest supported release of Node. Its runs must equal those of the Node that runs the jobs. */
+const OLDEST_NODE = '26.0.0';
 
 /** The scenarios that get more seeds than the others: they vary most, or need them to exercise their properties. */
 const MIN_SEEDS = new Map([
@@ -154,22 +144,18 @@ export const GATE = [
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
     debian: SERVERS,
-    tasks: () => [
-      slowTests('simulation', 270, withNode('')),
-      slowTests('commands', 500, withNode('')),
-      slowTests(undefined, 450),
-    ],
+    tasks: () => [slowTests('simulation', 270), slowTests('commands', 500), slowTests(undefined, 450)],
   },
   single(
     'package',
     'the tarball, installed and used in an empty project',
-    `${withNode('')} node .ci/package.mjs tarball`,
+    'node .ci/package.mjs tarball',
     150,
   ),
   single(
     'determinism',
-    `one seed, one run: twice, after other seeds, in threads, and with Node ${NODE_VERSIONS.join(', ')}`,
-    `${withNode('')} node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
+    `one seed, one run: twice, after other seeds, in threads, and with Node ${OLDEST_NODE}`,
+    `node .ci/determinism.mjs ${OLDEST_NODE}`,
     105,
   ),
   single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
@@ -243,12 +229,10 @@ export const LONG = [
   },
   {
     name: 'versions',
-    covers: `each example finds its bug, with the same hash with Node ${NODE_VERSIONS.join(', ')}`,
+    covers: `each example finds its bug, with the same hash with Node ${OLDEST_NODE}`,
     debian: DATABASES,
     tasks: () =>
-      shards(2, (shard) =>
-        task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${NODE_VERSIONS.join(' ')}`, 150),
-      ),
+      shards(2, (shard) => task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${OLDEST_NODE}`, 150)),
   },
   {
     name: 'last-release',
@@ -267,14 +251,6 @@ export const LONG = [
       },
     ],
   },
-  {
-    name: 'node-20',
-    covers: 'the slow tests of the commands, which the gate runs on a faster Node, with Node 20',
-    debian: SERVERS,
-    tasks: () => [slowTests('commands', 700, withNode('20'), 'on Node 20')],
-  },
-  nodeTests('24.24.0', ['slow', 'long']),
-  nodeTests('26.15.1', ['slow']),
   {
     name: 'windows',
     covers:
@@ -345,7 +321,7 @@ export const LONG = [
   },
   {
     name: 'packages',
-    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')} and with each package manager`,
+    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${OLDEST_NODE} and with each package manager`,
     tasks: () => [
       task('sources without a bundle', 'node .ci/sources.mjs', 20),
       ...['npm-11', 'npm-12', 'pnpm', 'yarn'].flatMap((manager) =>
@@ -353,10 +329,8 @@ export const LONG = [
           task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`, 60),
         ),
       ),
-      task('package from git', `node .ci/package.mjs git ${NODE_VERSIONS[0]}`, 90),
-      ...NODE_VERSIONS.map((node) =>
-        task(`package on Node ${node}`, `node .ci/package.mjs tarball ${node}`, 45),
-      ),
+      task('package from git', `node .ci/package.mjs git ${OLDEST_NODE}`, 90),
+      task(`package on Node ${OLDEST_NODE}`, `node .ci/package.mjs tarball ${OLDEST_NODE}`, 45),
     ],
   },
   {
@@ -451,22 +425,6 @@ export const LONG = [
     'membership changes and transfers: known bugs of our Raft, and published ones of hashicorp/raft',
   ),
   goTests('go-tests', "the tests of eight packages of Go's standard library, under `lockstep go test`"),
-  {
-    name: 'go-next',
-    covers: `Go programs and \`lockstep go test\` with ${NEXT_GO}, which Go downloads as a module; needs Go`,
-    debian: ['postgresql'],
-    tasks: () => [
-      withNextGo(
-        'go',
-        longTestFiles('go').filter((file) => !file.startsWith('examples/')),
-      ),
-    ],
-  },
-  {
-    name: 'go-tests-next',
-    covers: `the tests of Go's standard library with ${NEXT_GO}; needs Go`,
-    tasks: () => [withNextGo('go-tests', longTestFiles('go-tests'))],
-  },
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
@@ -581,12 +539,12 @@ function longTests(name, covers, groups) {
 function goTests(group, covers) {
   return {
     name: group,
-    covers: `${covers}; needs Go 1.26, or else micromamba`,
+    covers: `${covers}; needs Go 1.27, or else micromamba`,
     tasks() {
       const prefix = `build/ci/${group}`;
       const install = task(
         `install Go for ${group}`,
-        `go version | grep -F ' go1.26' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.26`,
+        `go version | grep -F ' go1.27' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.27`,
         900,
       );
       const tests = longTestTask(`long tests ${group}`, longTestFiles(group));
@@ -597,52 +555,12 @@ function goTests(group, covers) {
 }
 
 /**
- * @param {string} name
- * @param {readonly string[]} files
- */
-function withNextGo(name, files) {
-  const tests = longTestTask(`long tests ${name} ${NEXT_GO}`, files);
-  return { ...tests, command: `GOTOOLCHAIN=${NEXT_GO} ${tests.command}` };
-}
-
-/**
- * Returns the prefix of a command that puts a version of Node on its PATH.
- *
- * @param {string} version empty: the fastest one for simulations
- */
-function withNode(version) {
-  return `PATH="$(dirname "$(node .ci/node-version.mjs ${version})"):$PATH"`;
-}
-
-/**
  * @param {keyof typeof SLOW_TESTS | undefined} group undefined: the files in no group
  * @param {number} seconds
- * @param {string} prefix of the command
- * @param {string} name
  */
-function slowTests(group, seconds, prefix = '', name = group ?? 'programs') {
+function slowTests(group, seconds) {
   const files = testFiles('*.slow.test.ts', SLOW_TESTS, group);
-  const command = `${prefix} npm run -s test:slow -- ${files.join(' ')}`.trim();
-  return vitest(`slow tests ${name}`, command, seconds);
-}
-
-/**
- * @param {string} version an exact one, because a test fails for each member that a release adds to Node's API
- * @param {readonly string[]} projects the kinds of test files that run beside the quick ones
- * @returns {Job}
- */
-function nodeTests(version, projects) {
-  const onPath = withNode(version);
-  const options = projects.map((project) => `--project ${project}`).join(' ');
-  return {
-    name: `node-${Number.parseInt(version)}`,
-    covers: `the quick tests as an ordinary user, and the comparisons with the real Node, with Node ${version}`,
-    debian: SERVERS,
-    tasks: () => [
-      vitest(`test on Node ${version}`, `${onPath} .ci/as-user npm test --`, 260),
-      vitest(`same as Node ${version}`, `${onPath} npx vitest run ${options} ${SAME_AS_NODE}`, 250),
-    ],
-  };
+  return vitest(`slow tests ${group ?? 'programs'}`, `npm run -s test:slow -- ${files.join(' ')}`, seconds);
 }
 
 function windowsTasks() {
@@ -736,16 +654,12 @@ function libraries(name, which, kind, parts) {
     2000,
   );
   const tasks = parts.map((shard) => ({
-    ...task(
-      `libraries ${kind} ${shard}`,
-      `node .ci/libraries.mjs ${kind} ${shard} ${LIBRARY_VERSIONS.join(' ')}`,
-      800,
-    ),
+    ...task(`libraries ${kind} ${shard}`, `node .ci/libraries.mjs ${kind} ${shard} ${OLDEST_NODE}`, 800),
     after: [install.name],
   }));
   return {
     name,
-    covers: `${which}: 50 seeds each, the same with Node ${LIBRARY_VERSIONS.join(', ')}`,
+    covers: `${which}: 50 seeds each, the same with Node ${OLDEST_NODE}`,
     ...(kind === 'databases' && { debian: ALL_DATABASES }),
     tasks: () => [install, ...tasks],
   };

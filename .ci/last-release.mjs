@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
@@ -17,7 +16,7 @@ const [task = '', commit] = process.argv.slice(2);
 const RELEASE = resolve('build/last-release');
 const TODAY = resolve('.');
 
-/** @typedef {{ name: string, cwd: string, system: string, seeds: string, node: string, install?: () => void }} Subject */
+/** @typedef {{ name: string, cwd: string, system: string, seeds: string, install?: () => void }} Subject */
 
 if (task === 'build')
   build(commit ?? lastRelease(), commit === undefined ? RELEASE : resolve(`build/release-${commit}`));
@@ -62,7 +61,7 @@ function examples() {
     const text = existsSync(join(RELEASE, system)) ? readFileSync(join(RELEASE, system), 'utf8') : '';
     // The long jobs `go` and `go-servers` check the examples that need Go.
     if (!/^export default/m.test(text) || text.includes('goProgram(')) return [];
-    return { name: system, cwd: RELEASE, system: `./${system}`, seeds: '1..100', node: process.execPath };
+    return { name: system, cwd: RELEASE, system: `./${system}`, seeds: '1..100' };
   });
 }
 
@@ -78,9 +77,6 @@ function foundBugs() {
       cwd,
       system: './system.ts',
       seeds: bug.seeds,
-      get node() {
-        return bug.node === undefined ? process.execPath : nodeOf(String(bug.node));
-      },
       install() {
         cpSync(source, cwd, { recursive: true });
         install(cwd);
@@ -95,11 +91,15 @@ function foundBugs() {
  * @param {Subject} subject
  */
 function compare(subject) {
-  const { name, cwd, system, seeds, node } = subject;
+  const { name, cwd, system, seeds } = subject;
   subject.install?.();
   const sim = (/** @type {string} */ root, /** @type {string[]} */ ...options) => {
     const command = [join(root, 'cli/launch.mjs'), 'sim', ...options, '--json'];
-    const { stdout, stderr } = spawnSync(node, command, { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 });
+    const { stdout, stderr } = spawnSync(process.execPath, command, {
+      cwd,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    });
     const document = JSON.parse(stdout);
     assert.equal(document.error, undefined, `${name}: ${document.error?.message}`);
     return { ...document, notes: stderr };

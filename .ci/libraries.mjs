@@ -5,8 +5,8 @@ import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `extensions/programs/compatibility/libraries/` on each
- * given Node version. All versions must give the same hash, and a library must work in every run.
+ * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `extensions/programs/compatibility/libraries/` on the
+ * current Node and each given version. All versions must give the same hash, and a library must work in every run.
  * KIND is `databases` for programs that use a database, or `others`.
  * `extensions/programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
  */
@@ -15,12 +15,6 @@ const INSTALLED = 'build/ci/libraries';
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
-/**
- * Programs whose runs change from a certain Node version on, with that version. There are three causes: `Intl`
- * formats differently, Node 24 sends the parts of a streamed HTTP body together, and the clients of Stripe and AWS
- * send `process.version`.
- */
-const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
 /** Programs that must fail in every run, because their system lacks their server. The job `mongodb` has it. */
 const WITHOUT_SERVER = new Set(['mongodb.mjs']);
 
@@ -46,21 +40,18 @@ const OPTIONS = [
 const wrong = [];
 for (const program of shardOf(programs, shard)) {
   process.env['LIBRARY'] = `${FOLDER}/${program}`;
-  const outcomes = versions.map((version) => sim(OPTIONS, nodeOf(version)));
+  const outcomes = [sim(OPTIONS), ...versions.map((version) => sim(OPTIONS, nodeOf(version)))];
   const results = outcomes.map(({ document }) => document.hash ?? document.error.message);
   /** @type {readonly (readonly { readonly violation: { readonly message: string } }[])[]} */
   const failures = outcomes.map(({ document }) => document.failures ?? []);
-  const otherFrom = OTHER_RUNS_FROM.get(program) ?? Infinity;
-  const groups = versions.map((version) => Number(version) >= otherFrom);
-  const isSame = groups.every((group, at) => results[at] === results[groups.indexOf(group)]);
-  const hashes = [...new Set(results)].join(`, and from Node ${otherFrom} on `);
+  const isSame = new Set(results).size === 1;
   const [expectedStatus, expectedFailures] = WITHOUT_SERVER.has(program) ? [1, SEEDS] : [0, 0];
   const isAsExpected =
     outcomes.every(({ status }) => status === expectedStatus) &&
     failures.every(({ length }) => length === expectedFailures);
   if (!isSame || !isAsExpected) wrong.push(program);
   const seconds = outcomes.map((outcome) => outcome.seconds.toFixed(1)).join(' and ');
-  const verdict = isSame ? `${hashes}, the same` : `${results.join(' and ')}, NOT the same`;
+  const verdict = isSame ? `${results[0]}, the same` : `${results.join(' and ')}, NOT the same`;
   process.stdout.write(`${program}: ${verdict} with Node ${versions.join(', ')}; ${seconds} s\n`);
   if (!isAsExpected)
     process.stdout.write(`  ${outcomes.map(({ document }) => document.verdict).join(', ')}\n`);

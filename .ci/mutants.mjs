@@ -1,5 +1,4 @@
 import { sim } from './command.mjs';
-import { fastNode } from './node-version.mjs';
 
 /**
  * `node .ci/mutants.mjs` checks that the command `mutants` finds each of these known bugs with seed 1: one for
@@ -14,7 +13,7 @@ const SAMPLE = [
 ];
 
 const options = ['mutants', '--only', SAMPLE.join(','), '--seeds', '1..1', '--jobs', '1'];
-const { document, seconds } = sim(options, fastNode());
+const { document, seconds } = sim(options);
 if (document.error) throw new Error(`${document.error.kind}: ${document.error.message}`);
 /** @type {readonly { id: string, found: boolean }[]} */
 const results = document.mutants;

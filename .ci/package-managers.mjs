@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { fastNode } from './node-version.mjs';
+import { delimiter, join } from 'node:path';
 
 /**
  * `node .ci/package-managers.mjs MANAGER tarball|git` installs Lockstep into an empty project with the command in the
@@ -35,7 +34,7 @@ const [project, tools, repository] = [
 const GIT_URL = 'https://git.invalid/lockstep.git';
 const env = {
   ...process.env,
-  PATH: [join(tools, 'node_modules/.bin'), dirname(fastNode()), process.env['PATH']].join(delimiter),
+  PATH: [join(tools, 'node_modules/.bin'), process.env['PATH']].join(delimiter),
   GIT_CONFIG_COUNT: '1',
   GIT_CONFIG_KEY_0: `url.file://${repository}.insteadOf`,
   GIT_CONFIG_VALUE_0: GIT_URL,

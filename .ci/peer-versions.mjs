@@ -4,9 +4,8 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { nodeOf } from './node-version.mjs';
 
 /**
  * `node .ci/peer-versions.mjs [PROJECT…]` installs the package that `npm ci` has built into projects that already have their
@@ -17,7 +16,6 @@ import { nodeOf } from './node-version.mjs';
  * @typedef {object} Project
  * @property {'npm' | 'pnpm'} manager
  * @property {Record<string, string>} packages versions by name
- * @property {string} [node] a major version; absent: the Node that runs this
  * @property {readonly string[]} [unsupported] the packages whose features must refuse to run
  */
 
@@ -32,13 +30,11 @@ const PROJECTS = {
   'newest-majors': {
     manager: 'npm',
     packages: { vitest: '5.1.2', 'fast-check': '4.0.0', bullmq: '6.0.0', ioredis: '5.8.2' },
-    node: '22',
   },
-  'fast-check-5': { manager: 'npm', packages: { ...COMMON, 'fast-check': '5.0.1' }, node: '22' },
+  'fast-check-5': { manager: 'npm', packages: { ...COMMON, 'fast-check': '5.0.1' } },
   unsupported: {
     manager: 'pnpm',
     packages: { ...COMMON, 'fast-check': '3.19.0', bullmq: '4.18.2' },
-    node: '22',
     unsupported: ['fast-check', 'bullmq'],
   },
   'unsupported-vitest': {
@@ -133,14 +129,9 @@ try {
  * @param {string} tarball
  * @returns {Place}
  */
-function install(name, { manager, packages, node }, tarball) {
+function install(name, { manager, packages }, tarball) {
   const cwd = join(folder, name);
-  const path = [
-    join(cwd, 'node_modules/.bin'),
-    join(folder, 'tools/node_modules/.bin'),
-    ...(node === undefined ? [] : [dirname(nodeOf(node))]),
-    process.env['PATH'],
-  ];
+  const path = [join(cwd, 'node_modules/.bin'), join(folder, 'tools/node_modules/.bin'), process.env['PATH']];
   const place = { cwd, env: { ...process.env, NO_COLOR: '1', PATH: path.join(delimiter) } };
   mkdirSync(cwd);
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ private: true, type: 'module' }));

@@ -1,5 +1,4 @@
 import { existsSync, stat } from 'node:fs';
-import { setFlagsFromString } from 'node:v8';
 import { setEnvironmentData } from 'node:worker_threads';
 
 /**
@@ -10,8 +9,6 @@ import { setEnvironmentData } from 'node:worker_threads';
  * sources. Any error before the entry point runs, or that it does not catch, is an internal error with exit
  * code 5, except for a known bug whose patch does not apply.
  */
-// Node 20 has one optimising compiler, and it is slow: this limit saves a tenth of the processor time of the first runs.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 process.on('uncaughtException', fail);
 const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;

@@ -24,7 +24,7 @@ const ENTRY = {
 };
 
 /** As many inputs as three gates have by default. */
-const INPUTS = fc.sample(documentedProperties().of, { seed: 1, numRuns: 48 });
+const INPUTS = await fc.sample(documentedProperties().of, { seed: 1, numRuns: 48 });
 
 it('the unchanged code passes all inputs, so a failure is due to the bug', () => {
   const gate = documentedProperties();

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { createBackend } from '../runner/create-backend.ts';
@@ -9,14 +9,14 @@ import { scenarioIn } from '../runner/files/scenario-loader.ts';
 import { documentedProperties } from './documented-properties.ts';
 import { replayByCommand } from './run/command-report.ts';
 
-it('every generated input can be written as a scenario file with the same seed, plan and span', () => {
+it('every generated input can be written as a scenario file with the same seed, plan and span', async () => {
   const { form, catalogue } = DEFAULT_SYSTEM;
   const gate = documentedProperties();
   const [standard, plain] = [catalogue.textOf('chaos'), PLAIN_SCENARIO].map((text) =>
     scenarioIn('file', text, form),
   );
   const runs = documentedRuns({ standard, plain });
-  for (const input of fc.sample(gate.of, { seed: 1, numRuns: 12 })) {
+  for (const input of await fc.sample(gate.of, { seed: 1, numRuns: 12 })) {
     const scenario = scenarioIn('input.yaml', runs.fileOf(input, 'no-crash'), form);
     const { seed, plan, span } = form.inputOf(scenario, scenario.seed ?? 0, {
       nodes: null,
@@ -27,14 +27,18 @@ it('every generated input can be written as a scenario file with the same seed, 
   }
 });
 
-it("draws none of the features that are settings if it has a user's configuration", () => {
+it("draws none of the features that are settings if it has a user's configuration", async () => {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   const config = join(sandbox.directory, 'ctrl.yaml');
   writeFileSync(config, 'raft: { electionTimeout: 3s }');
 
-  const [usual, configured] = [{}, { config }].map((options) =>
-    fc.sample(documentedProperties(options).of, { seed: 1, numRuns: 30 }).flatMap(({ features }) => features),
+  const [usual, configured] = await Promise.all(
+    [{}, { config }].map(async (options) =>
+      (await fc.sample(documentedProperties(options).of, { seed: 1, numRuns: 30 })).flatMap(
+        ({ features }) => features,
+      ),
+    ),
   );
 
   expect(usual).toContain('eviction');

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { createBackend } from '../runner/create-backend.ts';
@@ -124,7 +124,7 @@ async function gateOutcomes({ directory }: Sandbox, seed: number, plan: FaultPla
 it('every command, gate and format gives a system the outcome of its mistakes, and its warnings', async () => {
   onTestFinished(() => vi.restoreAllMocks());
   const seen = new Set();
-  const property = fc.asyncProperty(systems, async (drawn) => {
+  const property = fc.property(systems, async (drawn) => {
     const sandbox = new Sandbox();
     onTestFinished(() => sandbox.remove());
     const { module, scenario, plan } = filesOf(drawn);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { inTheEnd } from '../extensions/programs/properties/recovery/in-the-end.ts';
 import { SECOND, always, defineSystem } from '../sim/index.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   MINUTE,
@@ -168,7 +168,7 @@ describe.each(Object.entries(SYSTEMS))('%s', (_name, definitionOf) => {
       ),
     );
     await fc.assert(
-      fc.asyncProperty(spellings, async (all) => {
+      fc.property(spellings, async (all) => {
         const definition = { ...all, ...definitionOf(OF_NODES, folder) };
         expect(await outcomeOf(definition)).toEqual(expected);
       }),

@@ -74,9 +74,9 @@ describe.each(CONFIGURATIONS.map(([name, text], index) => ({ name, text, index }
       expect(stdout).not.toContain('FAILED');
     });
 
-    it('the runs of documentedProperties pass theirs', () => {
+    it('the runs of documentedProperties pass theirs', async () => {
       const documented = documentedProperties({ config, nodes: 3 + (index % 3) });
-      for (const input of fc.sample(documented.of, { seed: index, numRuns: 2 })) {
+      for (const input of await fc.sample(documented.of, { seed: index, numRuns: 2 })) {
         const { violation, properties } = run(documented.spec(input));
         expect(violation).toBeNull();
         expect(properties.find(({ id }) => id === 'accepts-work')?.status).toBe('held');

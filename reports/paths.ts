@@ -1,5 +1,4 @@
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
-import type { PlatformPath } from 'node:path';
 
 /*
  * A relative path that is printed or stored has forward slashes on every host. Windows accepts them, and so a
@@ -22,7 +21,7 @@ export function relativePath(from: string, to: string): string {
 }
 
 /** Returns a folder and all its ancestors, nearest first. `paths` is `posix` for a simulated path. */
-export function ancestorsOf(folder: string, paths: Pick<PlatformPath, 'dirname'> = { dirname }): string[] {
+export function ancestorsOf(folder: string, paths = { dirname }): string[] {
   const parent = paths.dirname(folder);
   return parent === folder ? [folder] : [folder, ...ancestorsOf(parent, paths)];
 }

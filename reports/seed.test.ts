@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../dev/vitest/host.ts';
 import { shellQuote } from './shell.ts';
 import { MAX_SEED, parseSeed, runDirectory, seedArguments } from './seed.ts';
 
 describe('a seed', () => {
-  it('is a number exactly in canonical decimal form from 0 to 2^53−1', () => {
-    fc.assert(
+  it('is a number exactly in canonical decimal form from 0 to 2^53−1', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (n) => parseSeed(String(n)) === n),
       { seed: 1 },
     );
@@ -15,8 +15,8 @@ describe('a seed', () => {
     expect(parseSeed('9007199254740992')).toBe('9007199254740992');
   });
 
-  it('is text otherwise, as it was given', () => {
-    fc.assert(
+  it('is text otherwise, as it was given', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (text) => String(parseSeed(text)) === text),
       { seed: 1 },
     );
@@ -43,10 +43,10 @@ describe('a seed', () => {
 });
 
 describe('the directory of a run', () => {
-  it('is a plain file name that differs for every seed', () => {
+  it('is a plain file name that differs for every seed', async () => {
     expect(runDirectory('chaos', 42)).toBe('chaos-42');
     expect(runDirectory('chaos', '../../etc')).toBe('chaos-..%2F..%2Fetc');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.string({ minLength: 1, unit: 'grapheme' }),
         fc.string({ minLength: 1, unit: 'grapheme' }),

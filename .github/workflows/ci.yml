@@ -39,12 +39,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: ${{ matrix.job == 'last-release' && '0' || '1' }}
-      # The oldest supported version. The jobs install the others themselves.
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
-      - run: npm install --global npm@11
 
       - name: Install micromamba
         if: matrix.job != 'gate'
@@ -82,7 +80,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run sim -- --seed 42

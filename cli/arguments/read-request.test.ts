@@ -400,7 +400,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['--mutant'], /^the value is missing: --mutant <ID>$/],
     [['replay'], /^replay takes the trace to replay/],
     [['replay', ''], /^replay takes a path/],
-    [['replay', 'a', 'b'], /^too many arguments for replay: Expected 1 argument but got 2$/],
+    [['replay', 'a', 'b'], /^too many arguments for replay: Expected 1 argument but got 2: a, b$/],
     [['check-config'], /^check-config takes the controller's configuration: check-config ctrl1\.yaml$/],
     [['check-config', ''], /^check-config takes a path/],
     [['check-config', 'a', '--seed', '1'], /^--seed cannot be used with check-config$/],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { keysOf, variedKeysOf } from './key-values.ts';
@@ -35,9 +35,9 @@ describe('--vary', () => {
     expect(() => variedKeysOf(texts)).toThrow(message);
   });
 
-  it('gives between 1 and 100 distinct values for any text, or refuses it', () => {
+  it('gives between 1 and 100 distinct values for any text, or refuses it', async () => {
     const part = fc.constantFrom(...'0 1 25 . .. : , s ms % - [ ] 1e9 ='.split(' '));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { maxLength: 9 }), (parts) => {
         let values: readonly string[] | undefined;
         try {

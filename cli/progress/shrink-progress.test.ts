@@ -37,7 +37,7 @@ function shown(states: readonly (readonly [number, readonly TimedFault[]])[], is
     progress.update({ best: { plan: { faults, requests }, nodes: 3, violation }, attempts: 7, share: 0.1 });
   }
   progress.end();
-  return (stream.read() as Buffer | null)?.toString() ?? '';
+  return (stream.read(stream.readableLength) as Buffer | null)?.toString() ?? '';
 }
 
 it('lists the first small failure once, and then continues the bar', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyValueMachine } from './key-value.ts';
 import type { KeyValueCommand, KeyValueState, Value } from './key-value.ts';
@@ -14,8 +14,8 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
 );
 
 describe('the key-value machine', () => {
-  it('returns the same results as a plain map, and never mutates an earlier state', () => {
-    fc.assert(
+  it('returns the same results as a plain map, and never mutates an earlier state', async () => {
+    await fc.assert(
       fc.property(fc.array(command), (commands) => {
         const model = new Map<number, number>();
         let state: KeyValueState = Object.freeze([...keyValueMachine.initial]);

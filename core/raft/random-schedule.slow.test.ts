@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RaftOptions } from './types/options.ts';
 import { Schedule } from './testing/schedule.ts';
@@ -51,9 +51,9 @@ const options: fc.Arbitrary<RaftOptions> = fc
   .map(testOptions);
 
 describe('Raft under random schedules of messages, timers, crashes, requests and membership changes', () => {
-  it("keeps the safety properties of the paper's figure 3, serves correct reads, and recovers", () => {
+  it("keeps the safety properties of the paper's figure 3, serves correct reads, and recovers", async () => {
     const exercised = { elections: 0, commits: 0, installs: 0, leases: 0, reads: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         options,
         fc.array(action, { minLength: 200, maxLength: 800, size: 'max' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseOptions } from './benchmark-options.ts';
 
@@ -47,8 +47,8 @@ describe('the options of the benchmark', () => {
     expect(parseOptions(['--mutant', 'no-noop'])).toMatchObject({ kind: 'bad' });
   });
 
-  it('accept only a number of rounds from 1 to 1000', () => {
-    fc.assert(
+  it('accept only a number of rounds from 1 to 1000', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -10, max: 2000 }), (rounds) => {
         const parsed = parseOptions([`--rounds=${String(rounds)}`]);
         if (rounds >= 1 && rounds <= 1000) expect(parsed).toMatchObject({ options: { rounds } });

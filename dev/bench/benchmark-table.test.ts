@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { budgetOf, formatInteger } from './performance-budget.ts';
 import type { Samples } from './samples.ts';
@@ -149,8 +149,8 @@ describe('the table', () => {
     expect(table).not.toContain('Every line');
   });
 
-  it('prints no NaN for any samples', () => {
-    fc.assert(
+  it('prints no NaN for any samples', async () => {
+    await fc.assert(
       fc.property(samplesArbitrary, (samples) => {
         expect(tableOf(samples)).not.toMatch(/NaN|undefined|Infinity/);
       }),
@@ -160,9 +160,9 @@ describe('the table', () => {
 });
 
 describe('a grouped number', () => {
-  it('has commas as thousands separators, and otherwise equals the number', () => {
+  it('has commas as thousands separators, and otherwise equals the number', async () => {
     expect(formatInteger(1234567.4)).toBe('1,234,567');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (value) => {
         expect(formatInteger(value)).toMatch(/^\d{1,3}(,\d{3})*$/);
         expect(Number(formatInteger(value).replaceAll(',', ''))).toBe(value);

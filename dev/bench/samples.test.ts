@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { reportOf } from './samples.ts';
@@ -24,8 +24,8 @@ const reportSchema = z.strictObject({
 });
 
 describe('the JSON report', () => {
-  it('has exactly the documented shape, also after a JSON round trip', () => {
-    fc.assert(
+  it('has exactly the documented shape, also after a JSON round trip', async () => {
+    await fc.assert(
       fc.property(samplesArbitrary, (samples) => {
         const report = reportOf(samples);
         expect(reportSchema.parse(JSON.parse(JSON.stringify(report)))).toEqual(report);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { best, growthAgainstLog, median } from './statistics.ts';
 
@@ -10,8 +10,8 @@ describe('the median', () => {
     expect(median([40, 10, 20, 30])).toBe(25);
   });
 
-  it('has at most half of the values on either side, whatever their order', () => {
-    fc.assert(
+  it('has at most half of the values on either side, whatever their order', async () => {
+    await fc.assert(
       fc.property(numbers, (values) => {
         const middle = median(values);
         expect(values.filter((value) => value < middle).length).toBeLessThanOrEqual(values.length / 2);
@@ -33,8 +33,8 @@ describe('the median', () => {
 });
 
 describe('the best value', () => {
-  it('is one of the values, and none is larger', () => {
-    fc.assert(
+  it('is one of the values, and none is larger', async () => {
+    await fc.assert(
       fc.property(numbers, (values) => {
         expect(values).toContain(best(values));
         expect(values.every((value) => value <= best(values))).toBe(true);

@@ -170,7 +170,7 @@ async function scriptsOf(what, file, isForDebuggers, options) {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      target: 'node20.19',
+      target: 'node26',
       sourcemap: 'external',
       metafile: true,
       // A script with a code cache cannot use dynamic imports.

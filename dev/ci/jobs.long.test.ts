@@ -21,9 +21,7 @@ test('each long test file belongs to one long task', () => {
   });
   const files = (text: string): string[] => text.match(/\S+\.test\.ts/g)?.sort() ?? [];
   expect(files(listing)).not.toEqual([]);
-  // Some files run again with the next release of Go, and some slow files with another Node.
-  const commands = commandsOf('LONG').filter((command) => !/^GOTOOLCHAIN=| test:slow /.test(command));
-  expect(files(commands.join(' '))).toEqual(files(listing));
+  expect(files(commandsOf('LONG').join(' '))).toEqual(files(listing));
 });
 
 test('each slow test file belongs to one task of the gate', () => {

@@ -32,7 +32,7 @@ const TEXT = `<!-- Generated from the source; do not edit. To renew: npx vitest 
 
 # Node's API
 
-A [program](../your-code/programs.md) gets the API of the Node that runs Lockstep, from version 20 to 26. A table classifies the globals, the exports and the members of their classes: ${count('pure')} are _pure_, so Node's own code runs; ${count('simulated')} are _simulated_; and ${count('refused')} are _refused_. Whatever a newer Node adds is refused too.
+A [program](../your-code/programs.md) gets the API of the Node that runs Lockstep. A table classifies the globals, the exports and the members of their classes: ${count('pure')} are _pure_, so Node's own code runs; ${count('simulated')} are _simulated_; and ${count('refused')} are _refused_. Whatever a newer Node adds is refused too.
 
 These modules are available: ${listed(simulatedModules())}.
 

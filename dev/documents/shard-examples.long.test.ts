@@ -72,14 +72,11 @@ describe('docs/examples/gitlab-shards.yml', () => {
    */
   function listed(pipeline: string): { jobs: string[]; error: string } {
     writeFileSync(join(folder, '.gitlab-ci.yml'), pipeline);
-    // The runner needs a method that Node 20 lacks.
-    const union = 'Set.prototype.union ??= function (other) { return new Set([...this, ...other]); };';
     const program = createRequire(import.meta.url).resolve('gitlab-ci-local');
-    const { stdout, stderr, status } = spawnSync(
-      process.execPath,
-      ['--import', `data:text/javascript,${encodeURIComponent(union)}`, program, '--list-json'],
-      { cwd: folder, encoding: 'utf8' },
-    );
+    const { stdout, stderr, status } = spawnSync(process.execPath, [program, '--list-json'], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
     if (status !== 0) return { jobs: [], error: stderr };
     const jobs = z.array(z.object({ name: z.string() })).parse(JSON.parse(stdout));
     return { jobs: jobs.map(({ name }) => name), error: '' };

@@ -33,7 +33,7 @@ const PROGRAM = `
 `;
 
 /**
- * The parser uses a JSON import syntax that Node 20 no longer supports, so bundle it and run it in a child
+ * The parser uses a JSON import syntax that Node does not support, so bundle it and run it in a child
  * process.
  */
 async function complaints(...workflows: readonly string[]): Promise<string[][]> {

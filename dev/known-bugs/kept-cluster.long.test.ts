@@ -16,7 +16,7 @@ const UNDECIDED = [
   { bug: 'readindex-before-own-commit', reason: 'no nearby run failed before it', later: '3..200' },
 ];
 
-it.each(sampledBugs('chaos', 20))(
+it.each(await sampledBugs('chaos', 20))(
   'a kept test of %s fails with the bug, and is complete without it',
   async (bug) => {
     const folder = projectFolder();

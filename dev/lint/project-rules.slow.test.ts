@@ -217,7 +217,7 @@ describe.concurrent('in all files', () => {
   test.each([
     'fc.assert(fc.property(fc.nat(), holds));',
     'fc.assert(fc.property(fc.nat(), holds), { numRuns: 10 });',
-    'await fc.assert(fc.asyncProperty(fc.nat(), holds), {});',
+    'await fc.assert(fc.property(fc.nat(), holds), {});',
     'fc.check(fc.property(fc.record({ seed: fc.nat() }), holds), { examples: [[{ seed: 1 }]] });',
     'fc.sample(fc.nat(), 10);',
     'fc.statistics(fc.nat(), String);',
@@ -227,7 +227,7 @@ describe.concurrent('in all files', () => {
 
   test.each([
     'fc.assert(fc.property(fc.nat(), holds), { seed: 1 });',
-    'await fc.assert(fc.asyncProperty(fc.nat(), holds), { numRuns: 10, seed: 1 });',
+    'await fc.assert(fc.property(fc.nat(), holds), { numRuns: 10, seed: 1 });',
     'const seed = 1;\nfc.sample(fc.nat(), { seed });',
     'fc.statistics(fc.nat(), String, { seed: 1 });',
   ])('%s has its seed', async (code) => {

@@ -76,6 +76,7 @@ async function mutationsOf({ file, content }: Source, text: string, index: numbe
     plugins: null,
     excludedMutations: [],
     ignorers: [],
+    legacyDecorators: false,
   });
   // Some mutants replace a statement, such as a `case`, which does not parse in parentheses.
   const isExpression = (mutation: Mutation): boolean =>

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faultPlans, gate, seeds, worldProfiles } from 'lockstep/vitest';
 import type { GateSummary } from 'lockstep/vitest';
 import { afterEach, describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,4 @@
-import module from 'node:module';
+import { registerHooks } from 'node:module';
 
 /**
  * The vitest environment of this repository's tests: plain Node, with hooks that load TypeScript. Each worker
@@ -8,10 +8,7 @@ export default {
   name: 'node',
   viteEnvironment: 'ssr',
   async setup() {
-    // Hooks in a thread of their own cost two messages for each import, but Node 20 has no others.
-    const { registerHooks } = /** @type {{ registerHooks?: (hooks: object) => void }} */ (module);
-    if (registerHooks === undefined) module.register('./typescript-hooks.mjs', import.meta.url);
-    else registerHooks(await import('./typescript-hooks.mjs'));
+    registerHooks(await import('./typescript-hooks.mjs'));
     return { teardown: () => undefined };
   },
 };

@@ -24,7 +24,7 @@ const SOURCE_URL = /^file:[^?]*\.tsx?(?:\?|$)/;
 /** In watch mode, vitest's own hook must see each import, to learn which tests a change affects. */
 const isWatching = process.env['VITEST_MODE'] === 'WATCH';
 
-/** @type {import('node:module').ResolveHook} */
+/** @type {import('node:module').ResolveHookSync} */
 export function resolve(specifier, context, nextResolve) {
   const entryPoint = ENTRY_POINTS.get(specifier);
   if (entryPoint !== undefined) return nextResolve(new URL(entryPoint, import.meta.url).href, context);
@@ -32,7 +32,7 @@ export function resolve(specifier, context, nextResolve) {
   return { url: new URL(specifier, context.parentURL).href, shortCircuit: true };
 }
 
-/** @type {import('node:module').LoadHook} */
+/** @type {import('node:module').LoadHookSync} */
 export function load(url, context, nextLoad) {
   if (!SOURCE_URL.test(url)) return nextLoad(url, context);
   return { format: 'module', source: compiled(fileURLToPath(url)), shortCircuit: true };

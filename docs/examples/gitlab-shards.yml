@@ -1,6 +1,6 @@
 # To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/reference/testing-reference.md explains it.
 .lockstep:
-  image: node:24
+  image: node:26
   before_script:
     - npm ci
 

@@ -1,6 +1,6 @@
 module example.com/nats
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/nats-io/nats-server/v2 v2.15.3

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { clientFolder, installClients } from '../programs/databases/shared/testing/install-clients.ts';
 import { TestMariadb } from './in-place/testing/mariadb-server.ts';
@@ -72,7 +72,7 @@ it.each(DRIVERS)(
   'finds the same races however %s spells and sends its statements, in both forms of check',
   (driver, dialect) =>
     fc.assert(
-      fc.asyncProperty(variantsOf(dialect), async ({ tables, statements }) => {
+      fc.property(variantsOf(dialect), async ({ tables, statements }) => {
         const schema = tables
           .map((name) => `create table ${name} (n int, note text); insert into ${name} values (1, 'first');`)
           .join('\n');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RegisteredRoutes } from './agent/registered-routes.ts';
 import { UntestedRoutes } from './untested-routes.ts';
@@ -36,9 +36,9 @@ it.each([
   expect(untested(routes, requests)).toEqual(expected);
 });
 
-it('names exactly the routes without a request, however their routers are nested', () => {
+it('names exactly the routes without a request, however their routers are nested', async () => {
   const route = fc.record({ depth: fc.nat(3), isCalled: fc.boolean(), isMatched: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(route), (routes) => {
       const registry = new RegisteredRoutes();
       const routers = [0, 1, 2, 3].map(() => ({ stack: [] }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND, createWorld, faultKey, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, FaultPlan } from '../../sim/index.ts';
@@ -22,8 +22,8 @@ const options: FaultPlanOptions = {
   messageKinds: ['token'],
 };
 
-function drawn(more: Partial<FaultPlanOptions> = {}): FaultPlan[] {
-  return fc.sample(faultPlans({ ...options, ...more }), { numRuns: 1000, seed: 1 });
+async function drawn(more: Partial<FaultPlanOptions> = {}): Promise<FaultPlan[]> {
+  return await fc.sample(faultPlans({ ...options, ...more }), { numRuns: 1000, seed: 1 });
 }
 
 function faultsOf(plans: readonly FaultPlan[]): Fault[] {
@@ -35,11 +35,11 @@ function shareOf<A>(items: readonly A[], holds: (item: A) => boolean): number {
 }
 
 describe('generated fault plans', () => {
-  it('are valid for the simulator with any profile', () => {
+  it('are valid for the simulator with any profile', async () => {
     const requests = schedules({ nodes: ['a'], bodies: fc.jsonValue(), span: SECOND });
     for (const favourites of [[], ['@leader']]) {
       const plans = faultPlans({ ...options, favourites }, requests);
-      fc.assert(
+      await fc.assert(
         fc.property(plans, worldProfiles(), (plan, profile) => {
           createWorld({ ...ringSpec(1), plan, profile });
         }),
@@ -48,9 +48,9 @@ describe('generated fault plans', () => {
     }
   });
 
-  it('are valid for a single node, a single instant, and a span of microseconds', () => {
+  it('are valid for a single node, a single instant, and a span of microseconds', async () => {
     for (const few of [{ nodes: ['a'] }, { span: 1 }, { span: 50, timeout: 3 }]) {
-      fc.assert(
+      await fc.assert(
         fc.property(faultPlans({ ...options, ...few }), (plan) => {
           createWorld({ ...ringSpec(1), plan });
           for (const { at } of plan.faults) expect(at).toBeLessThan(few.span ?? Infinity);
@@ -60,25 +60,25 @@ describe('generated fault plans', () => {
     }
   });
 
-  it('are in order of time', () => {
-    for (const { faults } of drawn()) expect(faults).toEqual(faults.toSorted((a, b) => a.at - b.at));
+  it('are in order of time', async () => {
+    for (const { faults } of await drawn()) expect(faults).toEqual(faults.toSorted((a, b) => a.at - b.at));
   });
 
-  it('contain every requested kind of fault, and no other', () => {
-    expect(new Set(faultsOf(drawn()).map(({ kind }) => kind))).toEqual(new Set(ALL));
-    const two = faultsOf(drawn({ kinds: ['crash', 'pause'] })).map(({ kind }) => kind);
+  it('contain every requested kind of fault, and no other', async () => {
+    expect(new Set(faultsOf(await drawn()).map(({ kind }) => kind))).toEqual(new Set(ALL));
+    const two = faultsOf(await drawn({ kinds: ['crash', 'pause'] })).map(({ kind }) => kind);
     expect(new Set(two)).toEqual(new Set(['crash', 'pause']));
   });
 
-  it('suspend machines only on request', () => {
-    const asked = faultsOf(drawn({ kinds: ['suspend'] }));
+  it('suspend machines only on request', async () => {
+    const asked = faultsOf(await drawn({ kinds: ['suspend'] }));
     expect(new Set(asked.map(faultKey))).toEqual(new Set(['suspend']));
-    const usual = fc.sample(faultPlans({ nodes: NAMES, span: SECOND }), { numRuns: 300, seed: 1 });
+    const usual = await fc.sample(faultPlans({ nodes: NAMES, span: SECOND }), { numRuns: 300, seed: 1 });
     expect(faultsOf(usual).map(faultKey)).not.toContain('suspend');
   });
 
-  it('use every crash trigger, and every form of isolation, partition and flapping', () => {
-    const told = new Set(faultsOf(drawn()).map((fault) => JSON.stringify(fault)));
+  it('use every crash trigger, and every form of isolation, partition and flapping', async () => {
+    const told = new Set(faultsOf(await drawn()).map((fault) => JSON.stringify(fault)));
     const parts = [
       '"on":"save"',
       '"on":"saved"',
@@ -94,8 +94,8 @@ describe('generated fault plans', () => {
       ).toBe(true);
   });
 
-  it('sometimes omit a kind entirely, however many faults they have', () => {
-    const full = drawn().filter(({ faults }) => faults.length >= 8);
+  it('sometimes omit a kind entirely, however many faults they have', async () => {
+    const full = (await drawn()).filter(({ faults }) => faults.length >= 8);
     expect(full.length).toBeGreaterThan(200);
     for (const kind of ALL) {
       const without = shareOf(full, (plan) => !faultsOf([plan]).some((fault) => fault.kind === kind));
@@ -104,27 +104,27 @@ describe('generated fault plans', () => {
     expect(full.some((plan) => new Set(faultsOf([plan]).map(({ kind }) => kind)).size === 1)).toBe(true);
   });
 
-  it('have faults shorter than the timeout as often as longer ones', () => {
-    const times = faultsOf(drawn()).flatMap((fault) =>
+  it('have faults shorter than the timeout as often as longer ones', async () => {
+    const times = faultsOf(await drawn()).flatMap((fault) =>
       'for' in fault && fault.for !== undefined ? [fault.for] : [],
     );
     expect(shareOf(times, (time) => time < TIMEOUT)).toBeGreaterThan(0.4);
     expect(shareOf(times, (time) => time > TIMEOUT)).toBeGreaterThan(0.4);
   });
 
-  it('cluster their faults in time, even in a long span', () => {
+  it('cluster their faults in time, even in a long span', async () => {
     const close = ({ faults }: FaultPlan): boolean =>
       faults.some(({ at }, position) => position > 0 && at - (faults[position - 1]?.at ?? 0) <= TIMEOUT);
-    const full = drawn().filter(({ faults }) => faults.length >= 5);
+    const full = (await drawn()).filter(({ faults }) => faults.length >= 5);
     expect(shareOf(full, close)).toBeGreaterThan(0.5);
   });
 
-  it('target the favourite nodes half of the time, and cluster around the given times', () => {
-    const one = faultsOf(drawn({ favourites: ['@leader'], kinds: ['crash', 'pause', 'isolate'] }));
+  it('target the favourite nodes half of the time, and cluster around the given times', async () => {
+    const one = faultsOf(await drawn({ favourites: ['@leader'], kinds: ['crash', 'pause', 'isolate'] }));
     const share = shareOf(one, (fault) => nodesOfFault(fault).includes('@leader'));
     expect(share).toBeGreaterThan(0.4);
     expect(share).toBeLessThan(0.6);
-    const near = drawn({ near: [50 * SECOND] }).flatMap(({ faults }) => faults.map(({ at }) => at));
+    const near = (await drawn({ near: [50 * SECOND] })).flatMap(({ faults }) => faults.map(({ at }) => at));
     expect(shareOf(near, (at) => at >= 50 * SECOND && at <= 50 * SECOND + TIMEOUT)).toBeGreaterThan(0.15);
   });
 
@@ -134,11 +134,14 @@ describe('generated fault plans', () => {
 });
 
 describe('schedules of requests', () => {
-  it('come in bursts as well as one by one, in order, in time', () => {
-    const sample = fc.sample(schedules({ nodes: ['a', 'b'], bodies: fc.nat(), span: SECOND, atMost: 9 }), {
-      numRuns: 300,
-      seed: 1,
-    });
+  it('come in bursts as well as one by one, in order, in time', async () => {
+    const sample = await fc.sample(
+      schedules({ nodes: ['a', 'b'], bodies: fc.nat(), span: SECOND, atMost: 9 }),
+      {
+        numRuns: 300,
+        seed: 1,
+      },
+    );
     for (const requests of sample) {
       const times = requests.map(({ at }) => at);
       expect(times).toEqual(times.toSorted((a, b) => a - b));

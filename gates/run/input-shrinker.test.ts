@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND, run } from '../../sim/index.ts';
 import { ringSpec } from '../testing/ring-protocol.ts';

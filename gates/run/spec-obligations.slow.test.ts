@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { campaignVerdict } from '../../reports/index.ts';
 import { mergeShards } from '../../runner/campaign/shards/merge-shards.ts';

@@ -39,14 +39,14 @@ class ShrunkBy<A> extends fc.Arbitrary<A> {
     return true;
   }
 
-  override shrink(value: A, context: unknown): fc.Stream<fc.Value<A>> {
+  override shrink(value: A, context: unknown): IteratorObject<fc.Value<A>> {
     const candidates = this.candidates(value, context);
-    // fast-check 5 uses the language's iterators in place of its own streams.
-    const { stream } = fc as Partial<typeof fc>;
-    return stream?.(candidates) ?? (candidates as fc.Stream<fc.Value<A>>);
+    // Before version 5, fast-check uses its own streams in place of the language's iterators.
+    const { stream } = fc as { stream?: (values: typeof candidates) => typeof candidates };
+    return stream?.(candidates) ?? candidates;
   }
 
-  private *candidates(value: A, context: unknown): IterableIterator<fc.Value<A>> {
+  private *candidates(value: A, context: unknown): Generator<fc.Value<A>, void> {
     for (const simpler of this.simplify(value, context)) yield new fc.Value(simpler.value, simpler.context);
   }
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault } from '../../sim/index.ts';
@@ -12,19 +12,27 @@ const SPAN = 10 * SECOND;
 const requests = schedules({ nodes: NAMES, bodies: fc.nat(9), span: SPAN });
 const plans = faultPlans({ nodes: NAMES, span: SPAN }, requests);
 
-/** Returns fast-check's shrunk form of the first plan for which the predicate fails. */
-function left(passes: (plan: FaultPlan) => boolean, examples: [FaultPlan][] = []): FaultPlan {
-  const { counterexample } = fc.check(fc.property(plans, passes), { seed: 1, numRuns: 1000, examples });
-  if (counterexample === null) throw new Error('nothing failed');
-  return counterexample[0];
+/** Returns fast-check's shrunk form of the first value for which the predicate fails. */
+async function shrunk<T>(of: fc.Arbitrary<T>, passes: (value: T) => boolean, examples: [T][] = []) {
+  const failing: T[] = [];
+  const property = fc.property(of, (value) => {
+    if (passes(value)) return true;
+    failing.push(value);
+    return false;
+  });
+  await expect(fc.assert(property, { seed: 1, numRuns: 1000, examples })).rejects.toThrow('Property failed');
+  return failing.at(-1);
 }
+
+const left = (passes: (plan: FaultPlan) => boolean, examples?: [FaultPlan][]) =>
+  shrunk(plans, passes, examples);
 
 const isCrashOf = (name: string, { fault }: TimedFault): boolean =>
   fault.kind === 'crash' && fault.node === name;
 
 describe('a plan', () => {
-  it('shrinks to the faults and requests that matter, as simple and short as possible, at round times', () => {
-    const { faults, requests } = left(
+  it('shrinks to the faults and requests that matter, as simple and short as possible, at round times', async () => {
+    const { faults, requests }: FaultPlan = await left(
       (plan) => !plan.faults.some((each) => isCrashOf('a', each)) || plan.requests.length < 3,
     );
     expect(faults).toHaveLength(1);
@@ -33,26 +41,26 @@ describe('a plan', () => {
     expect(requests).toHaveLength(3);
   });
 
-  it('shrinks to nothing if nothing matters', () => {
-    expect(left(() => false)).toEqual({
+  it('shrinks to nothing if nothing matters', async () => {
+    expect(await left(() => false)).toEqual({
       faults: [],
       requests: [],
     });
   });
 
-  it('shrinks even if it was written by hand as an example', () => {
+  it('shrinks even if it was written by hand as an example', async () => {
     const crash = (node: string, at: number): TimedFault => ({
       at,
       fault: { kind: 'crash', node, for: 1234 },
     });
     const written = { faults: [crash('b', 1), crash('a', 2_345_678), crash('c', 3_456_789)], requests: [] };
-    const { faults } = left((plan) => !plan.faults.some((each) => isCrashOf('a', each)), [[written]]);
+    const { faults } = await left((plan) => !plan.faults.some((each) => isCrashOf('a', each)), [[written]]);
     expect(faults).toEqual([{ at: 2_000_000, fault: { kind: 'crash', node: 'a' } }]);
   });
 
-  it('shrinks only to valid plans in time order, and terminates', () => {
-    fc.assert(
-      fc.property(plans, fc.infiniteStream(fc.nat(9)), (plan, choices) => {
+  it('shrinks only to valid plans in time order, and terminates', async () => {
+    await fc.assert(
+      fc.property(plans, fc.iterator(fc.nat(9), { minLength: Infinity }), (plan, choices) => {
         let now = plan;
         let context: unknown;
         for (let steps = 0; ; steps++) {
@@ -75,12 +83,8 @@ describe('a plan', () => {
 });
 
 describe('world profiles', () => {
-  it('shrink to fault-free ones', () => {
-    const { counterexample } = fc.check(
-      fc.property(worldProfiles(), ({ network }) => network.latency[1] < 50_000),
-      { seed: 1 },
-    );
-    const [calm] = counterexample ?? [];
+  it('shrink to fault-free ones', async () => {
+    const calm = await shrunk(worldProfiles(), ({ network }) => network.latency[1] < 50_000);
     expect(calm).toMatchObject({
       network: { loss: 0, duplicate: 0, order: 'fifo' },
       disk: { latency: [0, 0] },

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import { faultPlans } from '../plan/fault-plans.ts';

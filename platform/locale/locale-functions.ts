@@ -122,7 +122,7 @@ function replaceFormats(): void {
 }
 
 /**
- * Patches the `toLocaleString` methods of `Temporal`, which exists since Node 26, to use the simulated
+ * Patches the `toLocaleString` methods of `Temporal` to use the simulated
  * locale.
  */
 function replaceTemporal(): void {
@@ -135,7 +135,7 @@ function replaceTemporal(): void {
 }
 
 /**
- * Patches `navigator.language` and `navigator.languages`, which exist since Node 21, to return the simulated
+ * Patches `navigator.language` and `navigator.languages` to return the simulated
  * language.
  */
 function replaceNavigator(): void {

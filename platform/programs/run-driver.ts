@@ -1,8 +1,4 @@
 import { missing } from '../../sim/primitives/values/missing.ts';
-import { keepTicksFast } from './fast-ticks.ts';
-
-// This must run as early as possible: by the first run of a program it may be too late.
-keepTicksFast();
 
 /** A run whose steps may continue asynchronously, as those of programs do. */
 export interface UnsettledRun {

@@ -25,7 +25,7 @@ const MAX_FILE_BYTES = 1 << 20;
 
 /**
  * Returns the variables of a `.env` file, as dotenv reads them. Node's own parser is not used, because its
- * versions disagree: Node 20 loses the variable that follows a line of spaces, for example. Like both, it replaces
+ * versions disagree: some lose the variable that follows a line of spaces. Like both, it replaces
  * invalid bytes, so that a file which is only searched for secrets is no error.
  */
 export function parseEnvFile(bytes: Buffer): Record<string, string> {

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Masker, unmask, variablesNamedIn } from './markers.ts';
 
@@ -182,18 +182,18 @@ const texts = fc
   .map((pieces) => pieces.join(''));
 const cuts = fc.constantFrom('edges', 'ellipses');
 
-it('gives any text back exactly', () => {
+it('gives any text back exactly', async () => {
   const property = fc.property(texts, cuts, (text, where) => {
     expect(unmask(masker.mask(text, where), CURRENT)).toBe(text);
   });
-  fc.assert(property, { seed: 1, numRuns: 3000 });
+  await fc.assert(property, { seed: 1, numRuns: 3000 });
 });
 
-it('leaves no secret in any text, and does not change a masked text again', () => {
+it('leaves no secret in any text, and does not change a masked text again', async () => {
   const property = fc.property(texts, cuts, (text, where) => {
     const masked = masker.mask(text, where);
     expect([KEY, TOKEN].filter((secret: string) => masked.includes(secret))).toEqual([]);
     expect(masker.mask(masked, where)).toBe(masked);
   });
-  fc.assert(property, { seed: 1, numRuns: 3000 });
+  await fc.assert(property, { seed: 1, numRuns: 3000 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, parseDocument, stringify } from 'yaml';
 import { mapJsonStrings } from './json-strings.ts';
@@ -30,19 +30,19 @@ const { data } = fc.letrec((tie) => ({
   ),
 }));
 
-it('changes the strings of any JSON, and nothing else', () => {
+it('changes the strings of any JSON, and nothing else', async () => {
   const property = fc.property(data, (value) => {
     expect(JSON.parse(mapJsonStrings(JSON.stringify(value), change))).toEqual(changed(value));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-it('changes the strings of any YAML, and nothing else', () => {
+it('changes the strings of any YAML, and nothing else', async () => {
   const property = fc.property(data, fc.constantFrom('block', 'flow'), (value, collectionStyle) => {
     const yaml = stringify({ key: value, next: 1 }, { collectionStyle });
     // The library cannot read all that it writes.
     fc.pre(parseDocument(yaml).errors.length === 0);
     expect(parse(mapYamlStrings(yaml, change))).toEqual(changed(parse(yaml)));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

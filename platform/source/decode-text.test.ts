@@ -1,17 +1,17 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeText, utf8Of } from './decode-text.ts';
 
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
-it('reads any text in UTF-8, and in UTF-16 with a byte order mark', () => {
+it('reads any text in UTF-8, and in UTF-16 with a byte order mark', async () => {
   const texts = fc.string({ unit: 'binary' }).map((text) => `a${text.replaceAll('\0', '')}`);
   const property = fc.property(texts, (text) => {
     const marked = `\uFEFF${text}`;
     for (const bytes of [Buffer.from(text), Buffer.from(marked), utf16(marked), utf16(marked).swap16()])
       expect(utf8Of(bytes, 'a.txt').toString()).toBe(text);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('ends every line with a line feed', () => {

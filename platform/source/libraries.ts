@@ -23,7 +23,7 @@ export function library<Name extends keyof Libraries>(name: Name): Libraries[Nam
     // The library's own message reads as if the user's code had failed, and blames a bug in npm.
     if (!(cause instanceof Error) || !cause.message.startsWith('Cannot find native binding')) throw cause;
     throw new Error(
-      `Lockstep's dependency ${name} lacks its binary for this machine. Install Lockstep again, with optional dependencies, and with Node 20.19, or 22.12 or newer. For pnpm, node-version in .npmrc counts as Node's version.`,
+      `Lockstep's dependency ${name} lacks its binary for this machine. Install Lockstep again, with optional dependencies, and with Node 26 or newer. For pnpm, node-version in .npmrc counts as Node's version.`,
       { cause },
     );
   }

@@ -33,8 +33,8 @@ function storedState(runs: readonly TalliedRun[]): CampaignState {
   return JSON.parse(JSON.stringify(tally.state())) as CampaignState;
 }
 
-it('counts the runs of each accepted failure, wherever a campaign is resumed or merged', () => {
-  fc.assert(
+it('counts the runs of each accepted failure, wherever a campaign is resumed or merged', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.subarray(FAILURES), { minLength: 1 }), fc.nat(10), (seeds, cut) => {
       const runs = seeds.map((met, at) => runWith(met, at + 1));
       const tally = CampaignTally.from(frame, storedState(runs.slice(0, cut)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ExactSum } from './pooled-measure.ts';
 
@@ -15,9 +15,9 @@ it('computes the exact sum of floating-point numbers in any order', () => {
   expect(sumOf([])).toBe(0);
 });
 
-it('agrees with integer arithmetic, and does not depend on the order of the terms', () => {
+it('agrees with integer arithmetic, and does not depend on the order of the terms', async () => {
   const value = fc.integer({ min: -(2 ** 52), max: 2 ** 52 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(value), fc.integer({ min: 1, max: 40 }), (values, power) => {
       const whole = values.reduce((sum, each) => sum + BigInt(each), 0n);
       const fractions = values.map((each) => each / 2 ** power);

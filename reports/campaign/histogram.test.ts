@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { histogramOf } from './histogram.ts';
 
-it('counts each value in its bin, in a bounded number of bins that include the limit', () => {
+it('counts each value in its bin, in a bounded number of bins that include the limit', async () => {
   const number = fc.integer({ min: -1e9, max: 1e9 });
-  fc.assert(
+  await fc.assert(
     fc.property(number, fc.integer({ min: 1, max: 99 }), number, (value, times, limit) => {
       const { from, binWidth, counts } = histogramOf([[value, times]], limit);
       const bin = counts.indexOf(times);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { summarise } from '../../sim/index.ts';
 import type { PooledState } from './pooled-measure.ts';
@@ -11,9 +11,9 @@ function pooled(...values: readonly number[]): PooledMeasure {
 }
 
 describe('a pooled measure', () => {
-  it('gives the same summary as all observations taken at once', () => {
+  it('gives the same summary as all observations taken at once', async () => {
     const milliseconds = fc.integer({ min: -1e9, max: 1e9 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(milliseconds, { maxLength: 40 }), { maxLength: 8 }), (runs) => {
         const measure = new PooledMeasure();
         for (const run of runs) measure.add(run);
@@ -23,11 +23,11 @@ describe('a pooled measure', () => {
     );
   });
 
-  it('continues from its saved state with the same result', () => {
+  it('continues from its saved state with the same result', async () => {
     // JSON has no negative zero.
     const value = fc.double({ noNaN: true, min: -1e12, max: 1e12 }).map((each) => each + 0);
     const values = fc.array(value);
-    fc.assert(
+    await fc.assert(
       fc.property(values, values, (first, second) => {
         const written = JSON.stringify(pooled(...first).state());
         // Without observations there is no minimum and no maximum.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Violation } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
@@ -216,7 +216,7 @@ it('has, of a long plan, the fault before each cited step and the last four at t
   expect(numbers(faults)).toEqual([1, 8, 9, 10, 11]);
 });
 
-it('has every cited step of any run, in order, and a bounded number of others', () => {
+it('has every cited step of any run, in order, and a bounded number of others', async () => {
   const node = fc.constantFrom('a', 'b', 'c');
   const effect = fc.constantFrom(
     writes('f'),
@@ -240,5 +240,5 @@ it('has every cited step of any run, in order, and a bounded number of others', 
       expect(shown.length).toBeLessThanOrEqual(16);
     },
   );
-  fc.assert(isComplete, { seed: 1, numRuns: 100 });
+  await fc.assert(isComplete, { seed: 1, numRuns: 100 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
@@ -17,8 +17,8 @@ const step = fc.record({
   parts: fc.array(fc.array(fc.boolean(), { maxLength: 6 }), { minLength: 1, maxLength: 3 }),
 });
 
-it('names every loss of its events once, and calls a disk intact only at a start without one', () => {
-  fc.assert(
+it('names every loss of its events once, and calls a disk intact only at a start without one', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), (steps) => {
       const losses: string[] = [];
       const events = steps

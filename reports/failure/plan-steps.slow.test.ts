@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
@@ -156,7 +156,7 @@ describe('the faults and requests of a shrunk plan', () => {
     ]);
   });
 
-  it('are all counted exactly once, in a few steps', () => {
+  it('are all counted exactly once, in a few steps', async () => {
     const node = fc.constantFrom('ann', 'bob', 'cid');
     const kind = fc.constantFrom('pause' as const, 'crash' as const, 'isolate' as const, null);
     const plans = fc.array(fc.record({ node, kind, value: fc.nat(3) }), { maxLength: 60, size: 'max' });
@@ -169,6 +169,6 @@ describe('the faults and requests of a shrunk plan', () => {
       expect(count).toBe(plan.length + 1);
       expect(steps.length).toBeLessThanOrEqual(MAX_PLAN_STEPS);
     });
-    fc.assert(counted, { seed: 1, numRuns: 200 });
+    await fc.assert(counted, { seed: 1, numRuns: 200 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { outcomes, schemaErrors, testCase, xmlRoot } from '../testing/junit-reader.ts';
 import { junitDocument } from './junit-document.ts';
@@ -92,15 +92,15 @@ describe('the document of --junit', () => {
       minLength: 50,
       maxLength: 50,
     });
-    const property = fc.asyncProperty(documents, async (each) => {
+    const property = fc.property(documents, async (each) => {
       expect(await schemaErrors(...each)).toEqual([]);
     });
     // Shrinking would start the validator for each attempt. The next test shrinks without it.
     await fc.assert(property, { numRuns: 3, endOnFailure: true, seed: 1 });
   });
 
-  it('is well-formed and keeps every case, for any content', () => {
-    fc.assert(
+  it('is well-formed and keeps every case, for any content', async () => {
+    await fc.assert(
       fc.property(fc.array(someSuite, { minLength: 1, maxLength: 3 }), (suites) => {
         const cases = xmlRoot(junitDocument(suites)).children.map(
           ({ children }) => children.filter(({ name }) => name === 'testcase').length,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { xmlRoot } from '../testing/junit-reader.ts';
 import { MAX_LINE_LENGTH, xmlLine, xmlText } from './xml-text.ts';
@@ -14,8 +14,8 @@ const anything = fc.string({
 });
 
 describe('a text for XML', () => {
-  it('is read back unchanged by a strict parser, for any input', () => {
-    fc.assert(
+  it('is read back unchanged by a strict parser, for any input', async () => {
+    await fc.assert(
       fc.property(anything, (text) => {
         const allowed = xmlText(text);
         expect(xmlRoot(`<a>${escaped(allowed)}</a>`).text).toBe(allowed);
@@ -37,10 +37,10 @@ describe('a text for XML', () => {
     expect(xmlText('a😀😀', 2)).toBe('a… (4 more characters)');
   });
 
-  it('becomes a single line in an attribute, so that a parser does not normalise it', () => {
+  it('becomes a single line in an attribute, so that a parser does not normalise it', async () => {
     expect(xmlLine('  first \n\n\t second\tthird ')).toBe('first second third');
     expect(xmlLine('x'.repeat(2 * MAX_LINE_LENGTH)).length).toBeLessThan(MAX_LINE_LENGTH + 40);
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (text) => {
         const line = xmlLine(text);
         expect(xmlRoot(`<a b="${escaped(line)}"/>`).attributes['b']).toBe(line);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { columns, facts, wrapToLines, wrapped } from './columns.ts';
 import { plainPaint } from './paint.ts';
@@ -50,9 +50,9 @@ describe('columns', () => {
     ).toEqual(['  <ab>    x', '  abcd  y']);
   });
 
-  it('never end a line with spaces, whatever is in them', () => {
+  it('never end a line with spaces, whatever is in them', async () => {
     const cell = fc.string({ maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(cell, cell)), (rows) => {
         const layout = [
           { title: 'a', align: 'left', maxWidth: 12 },
@@ -66,9 +66,9 @@ describe('columns', () => {
 });
 
 describe('wrapped text', () => {
-  it('keeps every word, and fits where words allow', () => {
+  it('keeps every word, and fits where words allow', async () => {
     const word = fc.stringMatching(/^[a-z]{1,12}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1 }), fc.integer({ min: 12, max: 40 }), (words, width) => {
         const lines = wrapped(words.join(' '), width);
         expect(lines.join(' ')).toBe(words.join(' '));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { MAX_PLAN_STEPS } from '../failure/plan-steps.ts';
@@ -42,7 +42,7 @@ const chains = fc.array(step, { minLength: 1, maxLength: 40, size: 'max' }).map(
   return steps.map((each, at) => (at === steps.length - 1 ? { ...each, ...last } : each));
 });
 
-it('fits any chain into the screen, with each item of the plan and no word cut', () => {
+it('fits any chain into the screen, with each item of the plan and no word cut', async () => {
   const fits = fc.property(chains, fc.nat(3), (chain, linesAbove) => {
     const lines = firstScreen(
       { linesAbove, head: HEAD, violation: sampleViolation, chain, foot: FOOT },
@@ -52,7 +52,7 @@ it('fits any chain into the screen, with each item of the plan and no word cut',
     expect(textOf(lines).match(/item \d+\./g) ?? []).toEqual(chain.flatMap(({ planned }) => planned ?? []));
     expect(textOf(lines)).not.toMatch(/\w…/);
   });
-  fc.assert(fits, { seed: 1, numRuns: 100 });
+  await fc.assert(fits, { seed: 1, numRuns: 100 });
 });
 
 it.each(['something else', undefined])('never cuts the message, if the actual value is %s', (other) => {
@@ -83,12 +83,12 @@ it("leaves a crash's whole stack to the full report", () => {
   );
 });
 
-it('shows the facts of a cluster before the last step, within one screen', () => {
+it('shows the facts of a cluster before the last step, within one screen', async () => {
   const lines = (label: string, length: number): { label: string; lines: string[] } => ({
     label,
     lines: Array.from({ length }, (_, at) => `${label} ${at + 1}.`),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       chains,
       fc.integer({ min: 1, max: 60 }),

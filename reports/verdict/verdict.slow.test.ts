@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PropertyInfo, PropertyResult } from '../../sim/index.ts';
 import type { CampaignEnd, CampaignSummary } from '../campaign/campaign-summary.ts';
@@ -150,20 +150,20 @@ describe('taking evidence away', () => {
     ['a campaign', (given) => campaignVerdict(summaryOf(given)).outcome],
     ['a comparison', comparedVerdict],
     ['a run', ({ runs }) => runVerdict(reportOf(runs[0])).outcome],
-  ])('never makes %s pass', (name, outcomeOf) => {
+  ])('never makes %s pass', async (name, outcomeOf) => {
     const seen = new Set<string>();
     const property = fc.property(campaign, fc.array(fc.nat(59), { minLength: 5 }), (given, choices) => {
       const before = outcomeOf(given);
       seen.add(before);
       expect(before === 'passed' || outcomeOf(weakened(given, choices)) !== 'passed').toBe(true);
     });
-    fc.assert(property, { seed: 1, numRuns: 400 });
+    await fc.assert(property, { seed: 1, numRuns: 400 });
     expect([...seen]).toEqual(expect.arrayContaining(['passed', 'incomplete', 'violated']));
     expect(seen.has('vacuous')).toBe(name !== 'a run');
   });
 });
 
-it('shards merge to the verdict and the document of one campaign', () => {
+it('shards merge to the verdict and the document of one campaign', async () => {
   const property = fc.property(campaign, fc.nat(4), (drawn, cut) => {
     const given = { ...drawn, end: 'ended' } as const;
     const runs = given.runs.map((each, at) => tallied(each, at + 1));
@@ -181,7 +181,7 @@ it('shards merge to the verdict and the document of one campaign', () => {
     expect(campaignVerdict(merged.summary(1))).toEqual(campaignVerdict(summaryOf(given)));
     expect(campaignDocument(merged.summary(1), true)).toEqual(campaignDocument(summaryOf(given), true));
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 const outcomeIn = ({ cases }: JunitSuite, name: string) =>
@@ -191,7 +191,7 @@ const tickedIn = (lines: readonly string[]): readonly string[] =>
   IDS.filter((id) => lines.some((line) => line.startsWith(`  ✓ ${id}`)));
 
 describe('the terminal, JSON, JUnit and HTML', () => {
-  it('agree on a campaign', () => {
+  it('agree on a campaign', async () => {
     const property = fc.property(campaign, (given) => {
       const summary = summaryOf(given);
       const lines = campaignSummary(summary, [], plainPaint);
@@ -222,10 +222,10 @@ describe('the terminal, JSON, JUnit and HTML', () => {
       ).toEqual(ticked);
       expect(IDS.filter((id) => page.includes(`✓</span> <b>${id}</b>`))).toEqual(ticked);
     });
-    fc.assert(property, { seed: 1, numRuns: 150 });
+    await fc.assert(property, { seed: 1, numRuns: 150 });
   });
 
-  it('agree on a run without a violation', () => {
+  it('agree on a run without a violation', async () => {
     const property = fc.property(
       run.filter(({ kinds }) => !kinds.includes('violated')),
       (given) => {
@@ -245,7 +245,7 @@ describe('the terminal, JSON, JUnit and HTML', () => {
         );
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 100 });
+    await fc.assert(property, { seed: 1, numRuns: 100 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { linesOfDiff } from './changed-lines.ts';
 
@@ -10,7 +10,7 @@ const diffOf = (file: string, hunks: { start: number; removed: string[]; added: 
     })
     .join('')}`;
 
-it('finds each added line of code, even one that looks like a part of a diff', () => {
+it('finds each added line of code, even one that looks like a part of a diff', async () => {
   const code = fc.constantFrom(
     'a();',
     '++ b',
@@ -27,7 +27,7 @@ it('finds each added line of code, even one that looks like a part of a diff', (
     fc.constantFrom('', '  // note', ' * note', '/** note */', '\r').map((text) => ({ text })),
   );
   const hunk = fc.record({ start: fc.integer({ min: 1, max: 999 }), rows: fc.array(row) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(hunk), { maxLength: 3 }), (files) => {
       const diff = files.map((hunks, at) =>
         diffOf(

@@ -1,6 +1,6 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CodePoint } from '../../reports/index.ts';
 import { instrument } from './instrument.ts';
@@ -39,10 +39,11 @@ const found = (points: readonly CodePoint[]): string[] =>
 const expected = (points: Iterable<ExpectedPoint>): string[] =>
   Array.from(points, ({ kind, source }) => label(kind, source)).sort();
 
-describe('a generated program', () => {
-  const samples = fc
-    .sample(programs, { seed: 1, numRuns: 300 })
-    .map((program) => ({ program, ...measure(program.source) }));
+describe('a generated program', async () => {
+  const samples = (await fc.sample(programs, { seed: 1, numRuns: 300 })).map((program) => ({
+    program,
+    ...measure(program.source),
+  }));
 
   it('evaluates the same expressions in the same order, with the same result', () => {
     for (const { program, behaviour } of samples)

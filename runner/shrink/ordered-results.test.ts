@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Shrinker, fewerItems, redrawn, repeated } from '../../sim/index.ts';
 import type { ShrinkHelpers } from '../backend/shrink-search.ts';
@@ -50,7 +50,7 @@ it('gives a shrinker the same results in the same order as one thread, however f
   const lists = fc.array(fc.nat(3), { minLength: 5, maxLength: 30 });
   const times = fc.array(fc.nat(400), { minLength: 1 });
   await fc.assert(
-    fc.asyncProperty(lists, fc.nat(5), times, fc.nat(10), async (start, size, turns, readyAfter) => {
+    fc.property(lists, fc.nat(5), times, fc.nat(10), async (start, size, turns, readyAfter) => {
       const [alone, expected] = [shrinkerOf(start), [] as number[]];
       while (alone.next !== null) {
         const { events } = resultOf(alone.next);

@@ -180,7 +180,7 @@ async function bundledModule(
       bundle: true,
       platform: 'node',
       format: 'cjs',
-      target: 'node20.19',
+      target: 'node26',
       sourcemap: 'external',
       sourcesContent: false,
       legalComments: 'none',

@@ -33,7 +33,7 @@ export class ModuleSourceMap {
   debugComment(): string {
     const map = JSON.parse(this.module.map) as SourceMapPayload;
     const module = pathToFileURL(this.module.file);
-    const sources = map.sources.map((source) => new URL(source, module).href);
+    const sources = map.sources.map((source) => source && new URL(source, module).href);
     return inlineSourceMap(JSON.stringify({ ...map, sources }));
   }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleViolation } from '../../reports/testing/sample.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
@@ -53,8 +53,8 @@ const OPTIONAL = {
 const someOf = (keys: object) =>
   fc.subarray(Object.entries(keys)).map((entries): object => Object.fromEntries(entries));
 
-it("restores a scenario from its input, and an input from a trace's header", () => {
-  fc.assert(
+it("restores a scenario from its input, and an input from a trace's header", async () => {
+  await fc.assert(
     fc.property(someOf(NETWORK), someOf(OPTIONAL), (network, keys) => {
       const scenario = read({
         seed: 7,

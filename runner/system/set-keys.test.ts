@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { always, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
@@ -38,12 +38,12 @@ function networkOf(
 }
 
 describe('--set', () => {
-  it.each(Object.entries(SYSTEMS))('changes only the named keys of a network %s', (_, system) => {
+  it.each(Object.entries(SYSTEMS))('changes only the named keys of a network %s', async (_, system) => {
     const property = fc.property(fc.nat(1000), fc.subarray([...VALUES], { minLength: 1 }), (seed, values) => {
       const named = Object.fromEntries(values.map(([key, , value]) => [key, value]));
       expect(networkOf(system, seed, values)).toEqual({ ...networkOf(system, seed), ...named });
     });
-    fc.assert(property, { seed: 1, numRuns: 20 });
+    await fc.assert(property, { seed: 1, numRuns: 20 });
   });
 
   it("keeps the defaults of a file's own network", () => {

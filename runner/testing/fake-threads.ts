@@ -4,7 +4,7 @@ import type { Host, StartThreads } from '../host/host.ts';
 import { serveTasks } from '../threads/thread-pool.ts';
 import type { ThreadData } from '../threads/thread-pool.ts';
 
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 
 /** Starts workers for a campaign that run in this thread, and finish in the order that the scheduler decides. */
 export function fakeThreads(

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatted } from '../../dev/lint/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -32,8 +32,8 @@ describe('the JSON schema of scenario files', () => {
     expect(validate.errors).toBeNull();
   });
 
-  it('accepts every scenario that can be printed', () => {
-    fc.assert(
+  it('accepts every scenario that can be printed', async () => {
+    await fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         validate(scenarioSchema.print(scenario));
         expect(validate.errors).toBeNull();
@@ -42,9 +42,9 @@ describe('the JSON schema of scenario files', () => {
     );
   });
 
-  it.each(patterns())('quickly rejects a long text that begins like %s', (pattern) => {
+  it.each(patterns())('quickly rejects a long text that begins like %s', async (pattern) => {
     const expression = new RegExp(pattern, 'u');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.stringMatching(expression), (text) => {
         const long = `${text.repeat(50)}\n`;
         // A regular expression that backtracks can only be interrupted from outside.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseScenario } from '../input/file/parse-scenario.ts';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
@@ -13,9 +13,9 @@ function reviewOf(raft: string, system = 'controllers') {
     : expect.unreachable(JSON.stringify(parsed.problems));
 }
 
-it('settings have errors exactly if hashicorp/raft refuses them', () => {
+it('settings have errors exactly if hashicorp/raft refuses them', async () => {
   const timeout = fc.integer({ min: 200, max: 8000 });
-  fc.assert(
+  await fc.assert(
     fc.property(timeout, timeout, fc.integer({ min: 1, max: 2000 }), (election, heartbeat, entries) => {
       const { errors } = reviewOf(
         `electionTimeout: ${election}ms, heartbeatTimeout: ${heartbeat}ms, maxAppendEntries: ${entries}`,

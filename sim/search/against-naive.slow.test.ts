@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
 import type { StateView } from '../index.ts';
@@ -178,9 +178,9 @@ function naive(protocol: Protocol): { states: number; classes: number } | number
   return { states: seen.size, classes: classes.size };
 }
 
-it('finds the states and the shortest violations that a naive search finds, with and without reductions', () => {
+it('finds the states and the shortest violations that a naive search finds, with and without reductions', async () => {
   const met = { violations: 0, symmetric: 0, asymmetric: 0, spared: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(protocols, (protocol) => {
       const system = systemOf(protocol);
       const expected = naive(protocol);

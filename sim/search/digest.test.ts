@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
 import { DigestCache, DigestMap } from './digest.ts';
 
-it('gives equal values one digest, and different values different ones, in both of its words', () => {
+it('gives equal values one digest, and different values different ones, in both of its words', async () => {
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof(
       { maxDepth: 2 },
@@ -16,7 +16,7 @@ it('gives equal values one digest, and different values different ones, in both 
     ),
   }));
   const cache = new DigestCache();
-  const rows = fc.sample(value, { seed: 1, numRuns: 1000 }).map((each, index) => {
+  const rows = (await fc.sample(value, { seed: 1, numRuns: 1000 })).map((each, index) => {
     const digest = cache.of(each);
     cache.commit(index % 2 === 0);
     return { ...digest, text: inspect(structuredClone(each), { depth: null }) };

@@ -85,8 +85,8 @@ function oracle(history: History, accepted: readonly Bug[]) {
   return { met, failing: reached.find((bug) => !accepted.includes(bug)), isCutShort: met.includes('throws') };
 }
 
-it('a run fails at its first violation that is not accepted, whichever node has it', () => {
-  fc.assert(
+it('a run fails at its first violation that is not accepted, whichever node has it', async () => {
+  await fc.assert(
     fc.property(histories, fc.subarray([...BUGS]), (history, accepted) => {
       const { met, failing } = oracle(history, accepted);
       const result = resultOf(history, accepted);
@@ -100,8 +100,8 @@ it('a run fails at its first violation that is not accepted, whichever node has 
   );
 });
 
-it('a property has not held in a run that has its accepted failure, or that ends at one', () => {
-  fc.assert(
+it('a property has not held in a run that has its accepted failure, or that ends at one', async () => {
+  await fc.assert(
     fc.property(histories, (history) => {
       const { met, isCutShort } = oracle(history, BUGS);
       const held = resultOf(history, BUGS).properties.filter(({ status }) => status === 'held');

@@ -5,7 +5,7 @@ import { fakeThreads } from '../../../runner/testing/fake-threads.ts';
 import type { RunResult } from '../../../sim/index.ts';
 import { FakeBackend, exercising, resultOf } from '../../testing/fake-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 let sandbox: Sandbox;
 let bench: FakeBackend;
@@ -152,7 +152,7 @@ describe('a campaign with --until-reached', () => {
 
   it('ends with the same seed with any number of workers, in any order', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.scheduler(),
         fc.integer({ min: 2, max: 5 }),
         fc.integer({ min: 1, max: 45 }),

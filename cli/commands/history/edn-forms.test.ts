@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TraceText } from '../../../sim/index.ts';
 import { ednForms } from './edn-forms.ts';
@@ -37,8 +37,8 @@ const between = fc.constantFrom(
   '#_#_[1] "(" ',
 );
 
-it('finds every EDN map at its position, whatever is between the maps', () => {
-  fc.assert(
+it('finds every EDN map at its position, whatever is between the maps', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(between, form), { maxLength: 6 }),
       fc.constantFrom('', '[]', '()'),

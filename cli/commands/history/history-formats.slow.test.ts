@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { FakeBackend } from '../../testing/fake-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
@@ -234,7 +234,7 @@ describe('all formats', () => {
 
   it('give the same verdict for the same operations', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 6 }), async (operations) => {
+      fc.property(fc.array(operation, { minLength: 1, maxLength: 6 }), async (operations) => {
         const rows = operations.flatMap(({ process, write, type, read }) => {
           const f = write === null ? 'read' : 'write';
           return [
@@ -287,7 +287,7 @@ describe('all formats', () => {
       '\t:invoke\t:read\t',
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(piece, { maxLength: 20 }), async (pieces) => {
+      fc.property(fc.array(piece, { maxLength: 20 }), async (pieces) => {
         const code = await check(pieces.join(''), 'register');
         expect([0, 2, 4]).toContain(code);
         if (code === 2) expect(sandbox.stderr).toMatch(/^error: history:\d+:\d+: found /);

@@ -76,7 +76,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
 ${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${exec} vitest run lockstep
         env:
           # Each commit tries other seeds, and the same ones when it is built again.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from './testing/seeded-random.ts';
 import { runRandomSchedule } from './testing/random-schedule.ts';
@@ -18,9 +18,9 @@ const deployment = fc
   });
 
 describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
-  it('chooses at most one initial configuration, under any start order, network faults and disk losses', () => {
+  it('chooses at most one initial configuration, under any start order, network faults and disk losses', async () => {
     let chosen = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(deployment, fc.integer(), ({ founders: initialMembers, nodes, wipes }, seed) => {
         const network = new BootstrapNetwork(nodes, initialMembers, seed);
         runRandomSchedule(network, new SeededRandom(seed), 800, wipes);
@@ -31,9 +31,9 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
     expect(chosen).toBeGreaterThan(1000);
   });
 
-  it('forms a cluster once all participants run and can communicate, whatever faults came before (forms)', () => {
+  it('forms a cluster once all participants run and can communicate, whatever faults came before (forms)', async () => {
     let worst = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         deployment,
         fc.integer(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addressText, isAddress, parseAddress } from './address.ts';
 import type { Address } from './address.ts';
@@ -30,8 +30,8 @@ function ipv6ByUrl(groups: readonly number[]): string {
 }
 
 describe('parsing of controller addresses (OpenZiti #2922)', () => {
-  it('round-trips every address through its string form', () => {
-    fc.assert(
+  it('round-trips every address through its string form', async () => {
+    await fc.assert(
       fc.property(address, (each) => {
         expect(parseAddress(addressText(each))).toEqual({ kind: 'address', address: each });
       }),
@@ -39,7 +39,7 @@ describe('parsing of controller addresses (OpenZiti #2922)', () => {
     );
   });
 
-  it('accepts only the canonical spelling of an address', () => {
+  it('accepts only the canonical spelling of an address', async () => {
     const piece = fc.constantFrom(
       'tls',
       'tcp',
@@ -58,7 +58,7 @@ describe('parsing of controller addresses (OpenZiti #2922)', () => {
     );
     const text = fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join(''));
     let believed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           text,
@@ -76,9 +76,9 @@ describe('parsing of controller addresses (OpenZiti #2922)', () => {
     expect(believed).toBeGreaterThan(50);
   });
 
-  it("accepts an IPv6 address in brackets, in the URL standard's canonical form", () => {
+  it("accepts an IPv6 address in brackets, in the URL standard's canonical form", async () => {
     const group = fc.oneof(fc.constant(0), fc.nat(0xffff));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(group, { minLength: 8, maxLength: 8 }), (groups) => {
         const host = ipv6ByUrl(groups);
         expect(parseAddress(`tls:[${host}]:1280`)).toEqual({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isUndecided } from '../bootstrap/index.ts';
 import { SeededRandom } from '../bootstrap/testing/seeded-random.ts';
@@ -33,7 +33,7 @@ function misleading(random: SeededRandom, nodes: number, requester: number): rea
 }
 
 describe('nodes that start in any order (S0.5, forms)', () => {
-  it('bootstrap exactly one cluster despite wrong lookups, loss and crashes, and the remaining nodes request to join it', () => {
+  it('bootstrap exactly one cluster despite wrong lookups, loss and crashes, and the remaining nodes request to join it', async () => {
     const shape = fc.record({
       founders: fc.integer({ min: 1, max: 4 }),
       spare: fc.nat(3),
@@ -41,7 +41,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       seeded: fc.boolean(),
       gaps: fc.array(fc.nat(90), { minLength: 7, maxLength: 7 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(shape, ({ founders: initialMembers, spare, seed, seeded, gaps }) => {
         const nodes = Math.min(initialMembers + spare, 2 * initialMembers - 1);
         const random = new SeededRandom(seed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { evictionDue, NO_EVICTIONS } from './index.ts';
 import type { EvictionMember, EvictionSettings, EvictionState } from './index.ts';
@@ -122,9 +122,9 @@ const action = fc.oneof(
 );
 
 describe('S0.4: automatic eviction of failed nodes, which never costs the quorum', () => {
-  it('evicts at most ⌊(voters−1)/2⌋ members per eviction timeout, and never a live member, without a lease, or below the minimum number of voters', () => {
+  it('evicts at most ⌊(voters−1)/2⌋ members per eviction timeout, and never a live member, without a lease, or below the minimum number of voters', async () => {
     let evictions = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 9 }),
         fc.nat(3),
@@ -151,8 +151,8 @@ describe('S0.4: automatic eviction of failed nodes, which never costs the quorum
     expect(evictions).toBeGreaterThan(100);
   });
 
-  it('evicts each dead member within one eviction timeout plus two seconds after the limits allow it', () => {
-    fc.assert(
+  it('evicts each dead member within one eviction timeout plus two seconds after the limits allow it', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 9 }),
         fc.nat(3),

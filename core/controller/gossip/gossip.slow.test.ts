@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from '../bootstrap/testing/seeded-random.ts';
 import { GOSSIP_DEFAULTS } from './index.ts';
@@ -13,8 +13,8 @@ function acquainted(count: number, seed = 1): GossipNetwork {
 }
 
 describe('gossip (S0.2)', () => {
-  it('spreads all addresses from a single seed to all nodes, and suspects no node with the documented message delays', () => {
-    fc.assert(
+  it('spreads all addresses from a single seed to all nodes, and suspects no node with the documented message delays', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), fc.integer(), (count, seed) => {
         const network = acquainted(count, seed).advance(2 * MINUTE);
         expect(network.wrongEntries()).toEqual([]);
@@ -24,8 +24,8 @@ describe('gossip (S0.2)', () => {
     );
   });
 
-  it('makes all nodes agree on their states soon after the faults have ended', () => {
-    fc.assert(
+  it('makes all nodes agree on their states soon after the faults have ended', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);
         const random = new SeededRandom(seed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { act, networkOfTwoClusters, recover, unfinished } from './testing/schedule.ts';
 import type { Action } from './testing/schedule.ts';
@@ -30,9 +30,9 @@ const action: fc.Arbitrary<Action> = fc.oneof(
 );
 
 describe('S2.5: joins under loss, duplication, reordering, leader changes and crashes at every step', () => {
-  it('either complete or leave no trace, run the network, state and consistency checks in order, and never put a node in two clusters', () => {
+  it('either complete or leave no trace, run the network, state and consistency checks in order, and never put a node in two clusters', async () => {
     const exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { minLength: 100, maxLength: 400, size: 'max' }), (actions) => {
         const net = networkOfTwoClusters();
         for (const each of actions) act(net, each);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, NO_EPISODE } from './leaderless.ts';
 import type { LeaderlessEpisode, LeaderlessState } from './leaderless.ts';
@@ -152,12 +152,12 @@ describe('the leaderless monitor', () => {
     );
   });
 
-  it('agrees with an independent model of episodes, for any history of leaders (S4.3, S4.5)', () => {
+  it('agrees with an independent model of episodes, for any history of leaders (S4.3, S4.5)', async () => {
     const stretch = fc.record({
       without: fc.integer({ min: 1, max: 40 * SECOND }),
       with: fc.integer({ min: 1, max: 12 * SECOND }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(stretch, { minLength: 1, maxLength: 12 }), (stretches) => {
         const watch = new Watch();
         for (const each of stretches) watch.missed().pass(each.without).sighted().pass(each.with);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { goDuration, leaderlessLine, printLogLine, timestamp } from './log-line.ts';
 
@@ -19,8 +19,8 @@ describe('durations in the log', () => {
 });
 
 describe('timestamps', () => {
-  it('match the calendar for any second in three centuries', () => {
-    fc.assert(
+  it('match the calendar for any second in three centuries', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -2_000_000_000, max: 9_007_000_000 }), (seconds) => {
         const calendar = new Date(seconds * 1000).toISOString().replace('.000Z', 'Z');
         expect(timestamp(seconds * 1_000_000 + 999_999)).toBe(calendar);

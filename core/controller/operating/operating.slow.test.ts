@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { OperatorOutcome, OperatorVerb } from './index.ts';
 import { OperatingNetwork } from './testing/operating-network.ts';
@@ -140,10 +140,10 @@ function suffrageOf(net: OperatingNetwork, id: number): string | undefined {
 }
 
 describe('operator requests under loss, duplication, reordering, crashes and leader changes', () => {
-  it('get a response in time, and an acknowledged change is committed and visible on the responding node (OpenZiti #2221)', () => {
+  it('get a response in time, and an acknowledged change is committed and visible on the responding node (OpenZiti #2221)', async () => {
     let done = 0;
     let refused = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(acts, { minLength: 60, maxLength: 300, size: 'max' }), (schedule) => {
         const net = settled();
         for (const act of schedule) act(net);
@@ -162,8 +162,8 @@ describe('operator requests under loss, duplication, reordering, crashes and lea
     expect(refused).toBeGreaterThan(100);
   });
 
-  it("change a member's suffrage without ever removing the member", () => {
-    fc.assert(
+  it("change a member's suffrage without ever removing the member", async () => {
+    await fc.assert(
       fc.property(fc.array(acts, { minLength: 60, maxLength: 200, size: 'max' }), (schedule) => {
         const net = settled();
         for (const act of schedule) act(net);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_PREFERENCE, preferredDue } from './index.ts';
 import type { PreferredCandidate, PreferredState } from './index.ts';
@@ -81,8 +81,8 @@ describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
     expect(leader.handedOver).toEqual([]);
   });
 
-  it('does not cause flapping: transfers are at least one delay apart, and the delay doubles when leadership returns', () => {
-    fc.assert(
+  it('does not cause flapping: transfers are at least one delay apart, and the delay doubles when leadership returns', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(40), fc.nat(2), fc.boolean()), { minLength: 5, maxLength: 100 }),
         (changes) => {

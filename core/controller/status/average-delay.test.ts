@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onHeartbeat } from './evidence.ts';
@@ -41,9 +41,9 @@ class Receiver {
 const afterPromptLink = (): Receiver => new Receiver().receiveFor(2 * SECOND, 100 * MS);
 
 describe('late heartbeats', () => {
-  it('raise the timeout to at most 2.6 s within 12 s, however late and however many they are', () => {
+  it('raise the timeout to at most 2.6 s within 12 s, however late and however many they are', async () => {
     const arrival = fc.record({ delay: fc.nat(20 * SECOND), after: fc.nat(INTERVAL) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(arrival, { maxLength: (12 * SECOND) / INTERVAL, size: 'max' }), (arrivals) => {
         const receiver = afterPromptLink();
         for (const { delay, after } of arrivals)
@@ -81,8 +81,8 @@ describe('late heartbeats', () => {
 });
 
 describe('a link that stays slow', () => {
-  it('gets the base timeout plus twice its delay', () => {
-    fc.assert(
+  it('gets the base timeout plus twice its delay', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 301 * MS, max: 5 * SECOND }), (delay) => {
         const { timeout } = afterPromptLink().receiveFor(60 * SECOND, delay);
         expect(Math.abs(timeout - 2 * SECOND - 2 * delay)).toBeLessThan(MS);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onExpiry, onHeartbeat, onSyncResponse } from './evidence.ts';
@@ -62,8 +62,8 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect(effects.statusChanges).toEqual([{ node: 1, online: false, age: deadline - 100 * MS }]);
   });
 
-  it('sets its expiry timer to the earliest deadline, in whatever order proofs arrive', () => {
-    fc.assert(
+  it('sets its expiry timer to the earliest deadline, in whatever order proofs arrive', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ node: fc.constantFrom(1, 2), echo: fc.integer({ min: 0, max: SECOND }) }), {
           minLength: 1,
@@ -103,8 +103,8 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
 });
 
 describe('the timeout after which a peer counts as offline (S1.3)', () => {
-  it('is the base timeout plus twice the moving average of the one-way delay, in which each sample has a weight of 1/8', () => {
-    fc.assert(
+  it('is the base timeout plus twice the moving average of the one-way delay, in which each sample has a weight of 1/8', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: PROMPT_DELAY }), { maxLength: 40 }), (delays) => {
         const { out } = recordingOutbox();
         let status = startStatus(at(0, follower()), out);

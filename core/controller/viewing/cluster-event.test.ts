@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterEventJson, clusterEvents } from './index.ts';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './index.ts';
@@ -94,8 +94,8 @@ describe("cluster events in OpenZiti's format", () => {
     nonMembers: fc.constant([]),
   });
 
-  it('OpenZiti #2684: leadership is gained once per node and term, and gained and lost events alternate', () => {
-    fc.assert(
+  it('OpenZiti #2684: leadership is gained once per node and term, and gained and lost events alternate', async () => {
+    await fc.assert(
       fc.property(fc.array(view, { maxLength: 40 }), (steps) => {
         let before: ClusterView | null = null;
         let term = 1;

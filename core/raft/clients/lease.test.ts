@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from './lease.ts';
 import { testOptions } from '../testing/test-options.ts';
@@ -6,8 +6,8 @@ import { testOptions } from '../testing/test-options.ts';
 const MILLION = 1_000_000n;
 
 describe('the lease (dissertation, 6.4.1)', () => {
-  it('ends before any voter that it relies on may vote for another candidate, for all clocks within the drift bound', () => {
-    fc.assert(
+  it('ends before any voter that it relies on may vote for another candidate, for all clocks within the drift bound', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 60_000_000 }),
         fc.integer({ min: 0, max: 100_000 }),

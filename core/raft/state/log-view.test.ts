@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   appendEntries,
@@ -111,8 +111,8 @@ function expectSame({ log, model }: Version): void {
 }
 
 describe('an immutable log view', () => {
-  it('matches a plain array under any sequence of operations, and never changes earlier views', () => {
-    fc.assert(
+  it('matches a plain array under any sequence of operations, and never changes earlier views', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(operation, fc.nat({ max: 3 })), { maxLength: 40 }), (operations) => {
         const versions: Version[] = [{ log: emptyLog<WordList>(0, 0), model: { entries: [], base: 0 } }];
         for (const [by, back] of operations) {

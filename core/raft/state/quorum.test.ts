@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Configuration, Suffrage } from '../types/configuration.ts';
 import { makeProgress, NO_INFLIGHT } from './constructors.ts';
@@ -62,8 +62,8 @@ function naive(values: readonly number[]): number {
 }
 
 describe('quorum arithmetic', () => {
-  it('finds the largest value that a majority has reached, for any number of voters', () => {
-    fc.assert(
+  it('finds the largest value that a majority has reached, for any number of voters', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1, maxLength: 101 }), (values) => {
         expect(reachedByMajority(values.slice())).toBe(naive(values));
       }),
@@ -71,8 +71,8 @@ describe('quorum arithmetic', () => {
     );
   });
 
-  it('counts only voters for the match index, round and send time, including the leader if it is a voter', () => {
-    fc.assert(
+  it('counts only voters for the match index, round and send time, including the leader if it is a voter', async () => {
+    await fc.assert(
       fc.property(cluster, (members) => {
         const { configuration, peers, voters } = setUp(members);
         const own = members[0]?.[1] ?? 0;
@@ -84,8 +84,8 @@ describe('quorum arithmetic', () => {
     );
   });
 
-  it('gives the same results with its fast paths, which only count, as with sorting all values', () => {
-    fc.assert(
+  it('gives the same results with its fast paths, which only count, as with sorting all values', async () => {
+    await fc.assert(
       fc.property(cluster, fc.integer({ min: -1, max: 12 }), (members, than) => {
         const { configuration, peers } = setUp(members);
         const own = Math.max(0, members[0]?.[1] ?? 0);

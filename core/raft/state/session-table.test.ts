@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../types/sessions.ts';
 import { findSession, openSession, recordResult } from './session-table.ts';
@@ -7,8 +7,8 @@ import type { WordList } from '../testing/test-machine.ts';
 const LIMIT = 4;
 
 describe('the session table', () => {
-  it('behaves like a bounded map with least-recently-used eviction, under any sequence of operations', () => {
-    fc.assert(
+  it('behaves like a bounded map with least-recently-used eviction, under any sequence of operations', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.nat({ max: 8 })), { maxLength: 60 }), (uses) => {
         // The reference model is a list of ids, with the least recently used first.
         let model: { readonly id: number; readonly sequence: number }[] = [];

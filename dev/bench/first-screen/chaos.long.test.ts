@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { expectWholeScreen, sampledBugs } from './testing/shrunk-screen.ts';
 
-it.each(sampledBugs('chaos', 22))(
+it.each(await sampledBugs('chaos', 22))(
   'the first screen of %s has its whole scenario, in at most 40 lines',
   { timeout: 600_000 },
   (bug) => {

@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { expectWholeScreen, sampledBugs } from './testing/shrunk-screen.ts';
 
-it.each(sampledBugs('swarm', 18))(
+it.each(await sampledBugs('swarm', 18))(
   'the first screen of %s has its whole scenario, in at most 40 lines',
   { timeout: 600_000 },
   (bug) => {

@@ -63,7 +63,7 @@ class GrpcWriter implements Writer {
 
   constructor(port: number) {
     this.socket = connect(port, '127.0.0.1').setNoDelay(true);
-    this.socket.on('data', (piece) => {
+    this.socket.on('data', (piece: Buffer<ArrayBuffer>) => {
       this.receive(this.received.length === 0 ? piece : Buffer.concat([this.received, piece]));
     });
     this.socket.on('error', (error) => {

@@ -19,7 +19,7 @@ class HttpWriter implements Writer {
 
   constructor(port: number) {
     this.socket = connect(port, '127.0.0.1').setNoDelay(true);
-    this.socket.on('data', (piece) => {
+    this.socket.on('data', (piece: Buffer<ArrayBuffer>) => {
       this.response = this.response.length === 0 ? piece : Buffer.concat([this.response, piece]);
       if (!isComplete(this.response)) return;
       const status = Number(this.response.toString('latin1', 9, 12));

@@ -19,7 +19,7 @@ export function buildEtcdProgram(): string | null {
     encoding: 'utf8',
   });
   if (error !== undefined)
-    return `--peers needs Go 1.26 or later on the PATH, to build etcd-io/raft (${error.message}). Install it from https://go.dev/dl/.`;
+    return `--peers needs Go 1.27 on the PATH, to build etcd-io/raft (${error.message}). Install it from https://go.dev/dl/.`;
   return status === 0 ? null : `--peers cannot build etcd-io/raft:\n${stderr.trim()}`;
 }
 

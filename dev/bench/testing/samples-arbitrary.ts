@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Speed } from '../benchmark-report.ts';
 import type { LoadSamples, Samples } from '../samples.ts';
 

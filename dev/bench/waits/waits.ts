@@ -33,7 +33,7 @@ export function waitsOf(seed: number, scale: number): readonly Wait[] {
     },
     {
       name: 'go test',
-      files: () => ({ 'go.mod': 'module example.com/waits\n\ngo 1.26\n', 'pool_test.go': GO_TEST }),
+      files: () => ({ 'go.mod': 'module example.com/waits\n\ngo 1.27\n', 'pool_test.go': GO_TEST }),
       before: `go test . && ${LOCKSTEP} go test . --seed 1`,
       command: `${LOCKSTEP} go test . --seeds ${seedsFrom(seed, 30 * scale)} --jobs 1`,
       plain: `go test . -count ${30 * scale}`,
@@ -88,8 +88,7 @@ function waitsOfCampaigns(seed: number, scale: number): Wait[] {
     { name: 'protocol: gate', command: `${vitest} lock.test.ts`, plain: protocol },
     {
       name: 'protocol: library',
-      before:
-        `node_modules/.bin/esbuild library.ts --bundle --format=esm --packages=external --outfile=${runs}.js`,
+      before: `node_modules/.bin/esbuild library.ts --bundle --format=esm --packages=external --outfile=${runs}.js`,
       command: `node ${runs}.js`,
       plain: protocol,
     },

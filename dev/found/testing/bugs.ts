@@ -14,8 +14,6 @@ export interface FoundBug {
   readonly downloads: number | null;
   /** An earlier public report; null: a search has found none. */
   readonly report: string | null;
-  /** The version of Node that the package needs. Absent: any. */
-  readonly node?: number;
 }
 
 interface Manifest {

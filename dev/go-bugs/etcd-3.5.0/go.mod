@@ -1,6 +1,6 @@
 module example.com/etcd
 
-go 1.26.0
+go 1.27.0
 
 require (
 	go.etcd.io/etcd/api/v3 v3.5.0

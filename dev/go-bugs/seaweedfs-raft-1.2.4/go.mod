@@ -1,6 +1,6 @@
 module example.com/member
 
-go 1.26
+go 1.27
 
 require github.com/seaweedfs/raft v1.2.4
 

@@ -26,7 +26,7 @@ export async function bundleAgent<Name extends keyof Entries>(
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node18',
+    target: 'node26',
     logLevel: 'silent',
   });
   return outputFiles.map(({ text }) => text).join('');

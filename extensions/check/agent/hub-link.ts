@@ -31,10 +31,10 @@ export function connectToHub<Api extends Functions<Api>>(
   api: object,
   greeting?: Greeting,
 ): Channel<Api> {
-  const socket = new Socket();
+  const socket = new Socket({ noDelay: true });
   const channel = new Channel<Api>(socket, api);
   const kill = process.kill.bind(process);
-  socket.connect({ host: '127.0.0.1', port, noDelay: true }).unref();
+  socket.connect({ host: '127.0.0.1', port }).unref();
   if (greeting !== undefined) socket.write(encodeFrame(greeting));
   channel.listen();
   socket.on('error', () => undefined);

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { createRequire } from 'node:module';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { contexts, newContext } from './context.ts';
 import { patternOf, watchExpress } from './route-patterns.ts';
@@ -33,9 +33,9 @@ it.each([
   expect(patternOf(url, { path })).toBe(expected);
 });
 
-it('keeps the number of segments, whatever the path of the route is', () => {
+it('keeps the number of segments, whatever the path of the route is', async () => {
   const paths = fc.string({ unit: fc.constantFrom(...'//::a?{}()*%') });
-  fc.assert(
+  await fc.assert(
     fc.property(paths, (path) => {
       expect((patternOf('/a/%/a', { path }) ?? '///').split('/')).toHaveLength(4);
     }),
@@ -43,10 +43,10 @@ it('keeps the number of segments, whatever the path of the route is', () => {
   );
 });
 
-it('recovers the whole pattern from nested routers of Express', () => {
+it('recovers the whole pattern from nested routers of Express', async () => {
   const segment = fc.option(fc.constantFrom('7', 'Lamp', 'a%20b'), { freq: 2 });
   const routers = fc.array(fc.array(segment, { minLength: 1, maxLength: 3 }), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(routers, (levels) => {
       const paths = levels.map((values, depth) =>
         values.map((value, at) => (value === null ? '/fixed' : `/:p${depth}${at}`)).join(''),

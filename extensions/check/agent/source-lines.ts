@@ -104,7 +104,7 @@ function throughMap(path: string, url: string): Mapper {
     if (generatedLine !== line - 1 || source === undefined || originalLine === undefined) return null;
     return `${fileOf(source)}:${originalLine + 1}`;
   };
-  return { files: (payload.sources ?? []).map(fileOf), lineAt };
+  return { files: (payload.sources ?? []).filter((source) => source !== null).map(fileOf), lineAt };
 }
 
 /** Without a source map, a line counts only if it is the same as in the file. A loader may have wrapped it. */

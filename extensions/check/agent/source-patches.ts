@@ -1,7 +1,6 @@
 import fs from 'node:fs';
-import { createRequire, register } from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { join } from 'node:path';
-import { isMainThread, parentPort } from 'node:worker_threads';
 import type { RouteMatch } from './context.ts';
 import { patch } from './patch.ts';
 import type { AnyFunction } from './patch.ts';
@@ -196,15 +195,10 @@ export function patchLibraries(hooks: LibraryHooks): void {
     const [path] = args;
     const changes = PATCHES.filter(({ file }) => typeof path === 'string' && file.test(path));
     if (changes.length === 0) return content;
-    const source = changes.reduce((text, { find, insert }) => text.replace(find, insert), String(content));
+    const source = patched(String(content), changes);
     return typeof content === 'string' ? source : Buffer.from(source);
   });
-  // A hook for ES modules starts a thread, which loads the agent too, and has no parent port.
-  if (
-    (isMainThread || parentPort !== null) &&
-    ('VITEST' in process.env || ['hono', 'sinon'].some(isInstalled))
-  )
-    registerModuleHook();
+  if ('VITEST' in process.env || ['hono', 'sinon'].some(isInstalled)) registerModuleHook();
 }
 
 function isInstalled(name: string): boolean {
@@ -212,15 +206,19 @@ function isInstalled(name: string): boolean {
   return folders.some((folder) => fs.existsSync(join(folder, name)));
 }
 
+/** Patches the libraries that are ES modules, which Node does not read through `fs.readFileSync`. */
 function registerModuleHook(): void {
-  const patches = PATCHES.filter(({ file }) => [HONO, VITEST_SPY, SINON].includes(file)).map(
-    ({ file, find, insert }) => `[${String(file)}, ${String(find)}, ${JSON.stringify(insert)}]`,
-  );
-  const hooks = `export async function load(url, context, next) {
-    const loaded = await next(url, context);
-    for (const [file, find, insert] of [${patches.join()}])
-      if (file.test(url) && loaded.source) loaded.source = Buffer.from(loaded.source).toString().replace(find, insert);
-    return loaded;
-  }`;
-  register(`data:text/javascript,${encodeURIComponent(hooks)}`);
+  const patches = PATCHES.filter(({ file }) => [HONO, VITEST_SPY, SINON].includes(file));
+  registerHooks({
+    load(url, context, next) {
+      const loaded = next(url, context);
+      const changes = patches.filter(({ file }) => file.test(url));
+      if (changes.length === 0 || loaded.format !== 'module') return loaded;
+      return { ...loaded, source: patched(Buffer.from(loaded.source as Uint8Array).toString(), changes) };
+    },
+  });
+}
+
+function patched(source: string, changes: typeof PATCHES): string {
+  return changes.reduce((text, { find, insert }) => text.replace(find, insert), source);
 }

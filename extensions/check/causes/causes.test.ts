@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { findingOf } from '../search/testing/scripted-search.ts';
@@ -104,7 +104,7 @@ it.each([
   expect(new Causes(directory).isAccepted(finding, [`race in ${name} at shop.js (a)`])).toBe(isAccepted);
 });
 
-it('covers each cause by the entry that is written for it', () => {
+it('covers each cause by the entry that is written for it', async () => {
   const word = fc.stringMatching(/^[\w./:*-]{1,8}$/);
   const name = fc.oneof(word, fc.constantFrom('post /a/:id(\\d+)', 'GET (middleware)', 'look at me'));
   const cause = fc.record({
@@ -113,7 +113,7 @@ it('covers each cause by the entry that is written for it', () => {
     file: fc.constantFrom('', 'a b.js', 'app/(shop)/route.ts'),
     tables: fc.array(word, { maxLength: 3 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(cause, { minLength: 1, maxLength: 4 }), (all) => {
       const entries = all.map((each) => causeId(widened(each, all)));
       for (const each of all) expect(new Causes('.').isCovered(each, entries)).toBe(true);

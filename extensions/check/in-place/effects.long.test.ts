@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { expect, it, onTestFinished } from 'vitest';
 import { LaunchedCommand } from '../../../runner/campaign/queue/testing/launched-command.ts';
@@ -73,7 +73,7 @@ it('lets no way out of an experiment change anything, and names what it has bloc
   );
 });
 
-it.each(fc.sample(fc.noBias(fc.integer({ min: 0, max: 1500 })), { seed: 1, numRuns: 20 }))(
+it.each(await fc.sample(fc.noBias(fc.integer({ min: 0, max: 1500 })), { seed: 1, numRuns: 20 }))(
   'changes nothing if it is killed %i ms after the first experiment has begun',
   async (delay) => {
     const { directory, state, before } = await escapingProject();

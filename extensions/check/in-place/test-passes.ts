@@ -25,7 +25,7 @@ const MAX_PASSES = 3;
 const MIN_REPEATED_PART = 0.5;
 
 const FILES_ADVICE =
-  'In runs with experiments, only Node sees the files that Node writes. If another program or an import in Node 20 needs them, pass --allow ./FOLDER.';
+  'In runs with experiments, only Node sees the files that Node writes. If another program needs them, pass --allow ./FOLDER.';
 
 const SYMPTOMS: Readonly<Record<Stall['symptom'], string>> = {
   blocked: 'its event loop was blocked',

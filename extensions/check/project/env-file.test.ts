@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { expand } from './env-file.ts';
 
@@ -15,9 +15,9 @@ it.each([
   expect(expand(text, VARIABLES)).toBe(expected);
 });
 
-it('ends for any variables, and leaves a text without a dollar sign alone', () => {
+it('ends for any variables, and leaves a text without a dollar sign alone', async () => {
   const text = fc.string({ unit: fc.constantFrom('$', '{', '}', 'A', 'B', ':-', '+', '\\', ' ') });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, (given, A, B) => {
       const expanded = expand(given, { A, B });
       if (!given.includes('$')) expect(expanded).toBe(given);

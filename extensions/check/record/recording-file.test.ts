@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
@@ -33,7 +33,7 @@ const recordingOf = (states: readonly (RecordedState | null)[]): TestRecording =
   })),
 });
 
-it('reads what it wrote', () => {
+it('reads what it wrote', async () => {
   const tables = fc.dictionary(fc.constantFrom('a', 'b', 'constructor'), fc.constantFrom('[]', '[{"x":1}]'));
   const state = fc.oneof(
     fc.constantFrom(null, {}),
@@ -43,7 +43,7 @@ it('reads what it wrote', () => {
     writeTestRecording(path, recordingOf(states));
     expect(readTestRecording(path)).toEqual(recordingOf(states));
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
 });
 
 it('stores an unchanged table once, in a folder that git ignores', () => {
@@ -52,7 +52,7 @@ it('stores an unchanged table once, in a folder that git ignores', () => {
   expect(readFileSync(join(folder, 'recorded/.gitignore'), 'utf8')).toBe('*\n');
 });
 
-it('refuses another version and a truncated file, and never crashes on a damaged one', () => {
+it('refuses another version and a truncated file, and never crashes on a damaged one', async () => {
   writeTestRecording(path, recordingOf([stateOf({ a: '[]' }), stateOf({ b: '[]' })]));
   const text = readFileSync(path, 'utf8');
   const read = (changed: string) => (writeFileSync(path, changed), readTestRecording(path));
@@ -70,7 +70,7 @@ it('refuses another version and a truncated file, and never crashes on a damaged
       }
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 100 });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
 });
 
 /** Reads a recording of one state and one request, in which a part is replaced. */

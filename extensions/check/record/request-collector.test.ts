@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RequestCollector } from './request-collector.ts';
 
@@ -23,7 +23,7 @@ function collecting(servers: object = {}) {
 
 it('lists requests in the order of their arrival, and marks those that were ever open together', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray([...'aabbcc'], { minLength: 6 }), async (ids) => {
+    fc.property(fc.shuffledSubarray([...'aabbcc'], { minLength: 6 }), async (ids) => {
       const { collector, report } = collecting();
       const [open, overlapping] = [new Set<string>(), new Set<string>()];
       for (const id of ids) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../../reports/index.ts';
 import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
@@ -37,7 +37,7 @@ const read = (key: string, ...stack: string[]): Call =>
 const write = (by: Call['by'], key: string, ...stack: string[]): Call =>
   call(by, `update objects set value = 1 where key = '${key}'`, { stack });
 
-it('shows the calls about the wrong data on 24 lines, among any number of others', () => {
+it('shows the calls about the wrong data on 24 lines, among any number of others', async () => {
   const noise = fc.array(
     fc
       .nat(90)
@@ -46,7 +46,7 @@ it('shows the calls about the wrong data on 24 lines, among any number of others
       ),
     { maxLength: 60, size: 'max' },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(noise, noise, (early, late) => {
       const calls = [...early, read('likes:7'), write('B', 'likes:7'), ...late, write('A', 'likes:7')];
       const finding = raceWith(calls);

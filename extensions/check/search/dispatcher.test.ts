@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Progress } from '../../../runner/host/progress.ts';
@@ -38,7 +38,7 @@ it('responses the same tasks in the same worlds, however many workers there are 
   const expected = await answered(1, [0]);
   expect(expected).toHaveLength(34);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 6 }),
       fc.array(fc.nat(50), { minLength: 1 }),
       async (size, delays) => {

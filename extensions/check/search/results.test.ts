@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
@@ -34,7 +34,7 @@ it('reports the doubtful example of a minor finding, unless its id is accepted',
   expect(doubtfulFindings(resultsOf(examples, ['race a']).report(''))).toEqual([]);
 });
 
-it('divides findings into major, minor and accepted ones, in whichever order they appear', () => {
+it('divides findings into major, minor and accepted ones, in whichever order they appear', async () => {
   const harms = {
     'race a': [0, 30, 60],
     'race b': [0, 40],
@@ -45,7 +45,7 @@ it('divides findings into major, minor and accepted ones, in whichever order the
     'race y': [0],
   };
   const all = Object.entries(harms).flatMap(([id, list]) => list.map((harm) => findingOf(id, harm)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (findings) => {
       const results = resultsOf(findings, ['race y', 'race x', 'race gone']);
       expect(results.major.map((examples) => examples.map(({ finding }) => finding.harm))).toEqual([

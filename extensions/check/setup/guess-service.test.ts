@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { portsOfServers } from '../project/server-ports.ts';
 import { guessService } from './guess-service.ts';
@@ -184,7 +184,7 @@ it('says why no script starts a service', () => {
   });
 });
 
-it('keeps any value a string in the written module, and accepts any env file and Compose file', () => {
+it('keeps any value a string in the written module, and accepts any env file and Compose file', async () => {
   const directory = project({ start: 'tsx src/main.ts' }, ['pg'], {});
   const text = fc.string({
     unit: fc.oneof(
@@ -200,7 +200,7 @@ it('keeps any value a string in the written module, and accepts any env file and
     expect(literal.replace(/\\(.)/g, (_, escaped: string) => (escaped === 'n' ? '\n' : escaped))).toBe(value);
     expect(literal.replace(/\\./g, '')).not.toContain("'");
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 it('adds MongoDB, and finds it on localhost if no variable names it', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TestCluster } from '../../../core/raft/testing/test-cluster.ts';
 import { ELECTION, HEARTBEAT } from '../../../core/raft/types/timers.ts';
@@ -22,7 +22,7 @@ it('a leader knows what its followers have acknowledged, and they know what it h
   expect(NODES.map(exposedBy)).toEqual([[1, 2], [0], [0]]);
 });
 
-it('no member with an intact disk ever lacks what the others know it to have acknowledged', () => {
+it('no member with an intact disk ever lacks what the others know it to have acknowledged', async () => {
   const kinds = fc.constantFrom(
     'elect',
     'write',
@@ -34,7 +34,7 @@ it('no member with an intact disk ever lacks what the others know it to have ack
     'deliver',
   );
   let laterTerms = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(kinds, fc.nat()), { minLength: 300, maxLength: 300 }), (schedule) => {
       const cluster = new TestCluster({ nodes: 3 });
       const known = new Acknowledgements();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromExactJson, toExactJson } from './exact-json.ts';
 
@@ -21,7 +21,7 @@ describe('exact JSON', () => {
     expect(Object.entries(read)).toStrictEqual([['__proto__', [undefined]]]);
   });
 
-  it('reads back any data, also with the fields of a sparse array', () => {
+  it('reads back any data, also with the fields of a sparse array', async () => {
     const key = fc.constantFrom('$length', '$items', '__proto__', 'a');
     const { data } = fc.letrec((tie) => ({
       data: fc.oneof(
@@ -31,7 +31,7 @@ describe('exact JSON', () => {
         fc.array(fc.tuple(key, tie('data')), { maxLength: 4 }).map((fields) => Object.fromEntries(fields)),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(data, (value) => {
         expect(fromExactJson(toExactJson(value))).toStrictEqual(value);
       }),

@@ -1,5 +1,5 @@
 import { cp, readFile, rename, writeFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TestCluster } from '../../../core/raft/testing/test-cluster.ts';
 import { ELECTION, HEARTBEAT } from '../../../core/raft/types/timers.ts';
@@ -7,10 +7,10 @@ import { recoverMember } from '../member/recover-member.ts';
 import { LocalMembers, eventually } from '../member/testing/local-members.ts';
 import { LostEntryDetector } from './lost-entries.ts';
 
-it('delayed, duplicated and lost messages never prove that an intact follower has lost entries', () => {
+it('delayed, duplicated and lost messages never prove that an intact follower has lost entries', async () => {
   const actions = fc.tuple(fc.constantFrom('write', 'beat', 'copy', 'copy', 'copy', 'copy'), fc.nat());
   let staleRejections = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(actions, { minLength: 150, maxLength: 150 }), (schedule) => {
       const detector = new LostEntryDetector();
       const cluster: TestCluster = new TestCluster({

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ConnectionGate, HANDSHAKE_MS } from './connection-gate.ts';
 
@@ -77,9 +77,9 @@ it('logs the first refusal at once, and the following ones as a summary', () => 
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('gives each kind of caller exactly its capacity, after any sequence of events', () => {
+it('gives each kind of caller exactly its capacity, after any sequence of events', async () => {
   const action = fc.constantFrom('connect', 'connect', 'close', 'anonymous', 'client', 'operator', 'wait');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(action, fc.nat(5)), { maxLength: 80, size: 'max' }), (steps) => {
       const { gate, connect } = listener();
       const kinds = new Map<MockSocket, string>();

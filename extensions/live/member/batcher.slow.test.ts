@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Batcher } from './batcher.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
@@ -99,7 +99,7 @@ it('nothing is refused before an item has timed out, and NO_LEADER always means 
   const times = fc.array(fc.nat(5_000), { maxLength: 120, size: 'max' });
   const durations = fc.array(fc.integer({ min: 1, max: 900 }), { minLength: 1 });
   await fc.assert(
-    fc.asyncProperty(times, durations, fc.nat(4_000), async (arrivals, batchMs, leaderAt) => {
+    fc.property(times, durations, fc.nat(4_000), async (arrivals, batchMs, leaderAt) => {
       const outcomes = await outcomesOf(arrivals, (batch) => batchMs[batch % batchMs.length], leaderAt);
       const failed = outcomes.filter(({ code }) => code !== 'served');
       const firstEnd = (some: typeof failed) => Math.min(...some.map(({ at, waited }) => at + waited));

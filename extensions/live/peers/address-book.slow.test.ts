@@ -1,5 +1,5 @@
 import { mkdir, writeFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LocalMembers, eventually } from '../member/testing/local-members.ts';
 import { AddressBook } from './address-book.ts';
@@ -29,7 +29,7 @@ it('an address book with any other content is empty, and can be filled again', a
     .array(fc.record({ id: fc.jsonValue(), address: fc.jsonValue() }))
     .map((each) => JSON.stringify(each));
   await fc.assert(
-    fc.asyncProperty(fc.oneof(fc.string(), fc.json(), entries), async (text) => {
+    fc.property(fc.oneof(fc.string(), fc.json(), entries), async (text) => {
       await writeFile(`${folder}/addresses.json`, text);
       const book = await AddressBook.in(folder);
       book.set(peer);

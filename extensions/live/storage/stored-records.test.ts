@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { recordOf } from './records.ts';
 import { DamagedStateFile } from './state-file-error.ts';
@@ -37,7 +37,7 @@ function writeDamaged(content: Buffer, { where, mask }: { where: number; mask: n
 
 it('yields the records before a damaged one, and then names the byte at which that one begins', async () => {
   await fc.assert(
-    fc.asyncProperty(files, damages, async (records, damage) => {
+    fc.property(files, damages, async (records, damage) => {
       const content = Buffer.concat(records);
       const at = writeDamaged(content, damage);
       const intact = records.filter((_, index) => Buffer.concat(records.slice(0, index + 1)).length <= at);
@@ -54,7 +54,7 @@ it('yields the records before a damaged one, and then names the byte at which th
 
 it('returns any ranges of an intact file, in any order and at the same time', async () => {
   await fc.assert(
-    fc.asyncProperty(files, ranges, async (records, wanted) => {
+    fc.property(files, ranges, async (records, wanted) => {
       const content = Buffer.concat(records);
       writeFileSync(path, content);
       const reader = new VerifiedRanges(path, content.length);
@@ -68,7 +68,7 @@ it('returns any ranges of an intact file, in any order and at the same time', as
 
 it('a transfer in ranges of any length fails before it has returned a damaged byte', async () => {
   await fc.assert(
-    fc.asyncProperty(files, damages, fc.integer({ min: 5, max: 80 }), async (records, damage, length) => {
+    fc.property(files, damages, fc.integer({ min: 5, max: 80 }), async (records, damage, length) => {
       const content = Buffer.concat(records);
       const at = writeDamaged(content, damage);
       const reader = new VerifiedRanges(path, content.length);

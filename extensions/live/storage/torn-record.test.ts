@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { changeRecord, readIntactPart, wholeFile } from './state-format.ts';
 
@@ -43,9 +43,9 @@ const files = fc
   .tuple(fc.oneof(fc.nat(14), fc.nat(SECTOR)), fc.string({ unit: 'binary' }), fc.nat(80))
   .map(([shift, text, times]) => stateFile(shift, text.repeat(times)));
 
-it('every beginning of a record, with any of its sectors unwritten, is only torn', () => {
+it('every beginning of a record, with any of its sectors unwritten, is only torn', async () => {
   const lengths = fc.oneof(fc.nat(16), fc.nat(1500), fc.constant(Infinity));
-  fc.assert(
+  await fc.assert(
     fc.property(files, lengths, fc.subarray([1, 2, 3, 4]), ({ content, start }, length, unwritten) => {
       const torn = Buffer.from(content.subarray(0, start + length));
       for (const sector of unwritten)
@@ -57,9 +57,9 @@ it('every beginning of a record, with any of its sectors unwritten, is only torn
   );
 });
 
-it('other bytes anywhere in the last two records are damage', () => {
+it('other bytes anywhere in the last two records are damage', async () => {
   const garbage = fc.uint8Array({ min: 1, minLength: 1, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(files, fc.nat(), garbage, ({ content, previousStart }, pick, bytes) => {
       const changed = Buffer.from(content);
       Buffer.from(bytes).copy(changed, previousStart + (pick % (content.length - previousStart)));

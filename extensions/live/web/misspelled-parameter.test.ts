@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { requestFor } from './api-request.ts';
 import { operatorRequestFor } from './operator-request.ts';
@@ -20,10 +20,10 @@ it.each([
   expect(write(query)).toEqual({ status: 400, code: 'UNKNOWN_PARAMETER', message });
 });
 
-it('refuses a write with any one letter of a parameter left out, replaced or added', () => {
+it('refuses a write with any one letter of a parameter left out, replaced or added', async () => {
   const name = fc.constantFrom('expected', 'session', 'sequence', 'cluster');
   const edit = fc.constantFrom([1, ''] as const, [1, 'z'] as const, [0, 'z'] as const);
-  fc.assert(
+  await fc.assert(
     fc.property(name, fc.nat(6), edit, (correct, at, [removed, added]) => {
       const written = correct.slice(0, at) + added + correct.slice(at + removed);
       expect(write(`${written}=5`)).toMatchObject({ code: 'UNKNOWN_PARAMETER' });

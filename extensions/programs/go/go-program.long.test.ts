@@ -76,7 +76,7 @@ describe('a Go program', () => {
     async (version) => {
       const sdk = 'github.com/antithesishq/antithesis-sdk-go';
       const folder = temporaryProject({
-        'go.mod': `module example.com/app\n\ngo 1.26\n\nrequire ${sdk} ${version}\n`,
+        'go.mod': `module example.com/app\n\ngo 1.27\n\nrequire ${sdk} ${version}\n`,
         'main.go': `package main\n\nimport "${sdk}/assert"\n\nfunc main() { assert.Always(false, "it holds", nil) }\n`,
       });
       execFileSync('go', ['mod', 'tidy'], { cwd: folder, stdio: 'ignore' });
@@ -344,7 +344,7 @@ describe('a Go program', () => {
 });
 
 describe('the build', () => {
-  const MODULE = { 'go.mod': 'module example.com/app\n\ngo 1.26\n' };
+  const MODULE = { 'go.mod': 'module example.com/app\n\ngo 1.27\n' };
   const mainThat = (statement: string): string => `package main\n\nfunc main() { ${statement} }\n`;
   const WITH_CGO = 'package main\n\nimport "C"\n\nfunc answer() {}\n';
   const build = (folder: string): ReturnType<typeof buildGoPackage> =>
@@ -394,7 +394,7 @@ describe('the build', () => {
   });
 
   const LIBRARY = {
-    'lib/go.mod': 'module example.com/lib\n\ngo 1.26\n',
+    'lib/go.mod': 'module example.com/lib\n\ngo 1.27\n',
     'lib/answer_linux.go': 'package lib\n\nfunc Answer() int { return 42 }\n',
   };
   const USER = 'package main\n\nimport "example.com/lib"\n\nfunc main() { println(lib.Answer()) }\n';
@@ -413,7 +413,7 @@ describe('the build', () => {
     const [unix = ''] = /golang\.org\/x\/sys v\S+/.exec(readFileSync(join(store, 'go.mod'), 'utf8')) ?? [];
     const folder = temporaryProject({
       ...LIBRARY,
-      'go.work': 'go 1.26\n\nuse (\n\t.\n\t./lib\n)\n',
+      'go.work': 'go 1.27\n\nuse (\n\t.\n\t./lib\n)\n',
       'go.mod': `${MODULE['go.mod']}require ${unix}\n`,
       'go.sum': readFileSync(join(store, 'go.sum'), 'utf8'),
       'main.go': USER,
@@ -468,7 +468,7 @@ describe('the build', () => {
 
 it('compares each entry that a member of a cluster prints within one step', async () => {
   const folder = temporaryProject({
-    'go.mod': 'module example.com/member\n\ngo 1.26\n',
+    'go.mod': 'module example.com/member\n\ngo 1.27\n',
     'main.go': `package main
 
 import ("fmt"; "os"; "time")

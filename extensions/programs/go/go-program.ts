@@ -31,7 +31,7 @@ export interface GoProgramOptions extends Pick<
 
 /**
  * A node that runs an unchanged Go program on a simulated machine. `folder` holds its package `main`, and is relative
- * to the calling module. Lockstep builds it for WebAssembly, which needs Go 1.26 or 1.27. This function is experimental.
+ * to the calling module. Lockstep builds it for WebAssembly, which needs Go 1.27. This function is experimental.
  *
  * ```ts
  * nodes: { server: goProgram('./cmd/server', { args: ['-port', '8080'] }), ann: httpClient() },

@@ -46,7 +46,6 @@ import querystring from 'node:querystring';
 import readline from 'node:readline';
 import stream from 'node:stream';
 import decoder from 'node:string_decoder';
-import * as legacyTimers from './timers/legacy-timers.ts';
 import * as timers from './timers/timers.ts';
 import { withApiGuards } from './api/guard-api.ts';
 import { findPackageJSON } from './internal/package-json.ts';
@@ -56,9 +55,9 @@ type Require = (name: string) => unknown;
 /** Packages that Lockstep replaces, because they need a real thread. */
 const REPLACED: readonly string[] = ['thread-stream'];
 
-/** The exports of the simulated `node:timers`, limited to those that this version of Node has. */
+/** The exports of the simulated `node:timers`, without the internal ones. */
 const timersModule = Object.fromEntries(
-  Object.entries({ ...timers, ...legacyTimers })
+  Object.entries(timers)
     .filter(([name]) => name in process.getBuiltinModule('node:timers'))
     .sort(([a], [b]) => (a < b ? -1 : 1)),
 );

@@ -30,14 +30,6 @@ it('a failed allocation ends the run without a verdict, even if exits are tolera
   await expect(run).rejects.toThrow('the machine that runs Lockstep is out of memory');
 });
 
-// Node 26 ends a worker thread, such as that of this test, when it cannot allocate a buffer.
-it.skipIf(Number.parseInt(process.versions.node) >= 26)(
-  'a program that asks for more memory than any machine has is blamed',
-  async () => {
-    expect((await runOf('new ArrayBuffer(2 ** 50);')).violation?.property).toBe('no-crash');
-  },
-);
-
 it("an error in the option 'state' ends the run without a verdict", async () => {
   const run = runOf('export const items = [];', { state: ({ item }: { item: object }) => Object.keys(item) });
   await expect(run).rejects.toThrow(ImpureProcessError);

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseRealFrame } from './real-frame.ts';
 
-it('finds the function and the file in a frame of any host', () => {
+it('finds the function and the file in a frame of any host', async () => {
   const root = fc.constantFrom('/', 'C:\\', 'c:/', '\\\\server\\');
   const rest = fc.stringMatching(/^[a-z ()/\\]{0,12}\.ts$/);
   const name = fc.constantFrom(undefined, 'run', 'Object.<anonymous>', 'new Lock', 'a.b [as c]');
@@ -19,7 +19,7 @@ it('finds the function and the file in a frame of any host', () => {
       expect(frame).toEqual({ name, file: start + end, isUrl: false, line: 12, column: 3 });
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('converts a file URL to a path', () => {

@@ -13,7 +13,6 @@ import type { RestartOptions } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
 import { isProgrammingError, isTolerated } from './tolerated-errors.ts';
 import { hostFailureOf } from './host-failure.ts';
-import { NODE_VERSION } from '../node/process/version.ts';
 
 /** A trace note: a program has exited. */
 export interface EndNote {
@@ -193,8 +192,8 @@ export class Termination {
       return;
     }
     const defaultCode = hasLoaded ? 0 : EXIT_UNSETTLED_TOP_LEVEL_AWAIT;
-    // Since Node 22, the listeners of `exit` get that code too.
-    if (NODE_VERSION >= 22 && !hasLoaded) process.exitCode ??= defaultCode;
+    // The listeners of `exit` get that code too.
+    if (!hasLoaded) process.exitCode ??= defaultCode;
     this.exit(process, undefined, (code) => this.end(code), defaultCode);
     this.hasFinished = this.exitCode === 0 && this.ended === null;
   }

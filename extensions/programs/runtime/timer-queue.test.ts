@@ -1,14 +1,14 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CALLBACK_CALL_OWNER, PROMISE_CALL_OWNER, TimerQueue } from './timer-queue.ts';
 import type { Timer } from './timer-queue.ts';
 
 const UNREFERENCED = { hasRef: () => false };
 
-it('behaves like a list that is sorted by due time, and then by age', () => {
+it('behaves like a list that is sorted by due time, and then by age', async () => {
   const owners = fc.constantFrom(null, UNREFERENCED, CALLBACK_CALL_OWNER, PROMISE_CALL_OWNER);
   const operation = fc.tuple(fc.constantFrom('add', 'add', 'cancel', 'take'), fc.nat(4), owners);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 30 }), (operations) => {
       const queue = new TimerQueue();
       let list: Timer[] = [];

@@ -98,5 +98,5 @@ class ProgramMeter implements CodeMeter {
 }
 
 function hasSources({ payload }: SourceMap): boolean {
-  return payload.sources.some((url) => url.startsWith('file:') && existsSync(new URL(url)));
+  return payload.sources.some((url) => url?.startsWith('file:') === true && existsSync(new URL(url)));
 }

@@ -131,8 +131,7 @@ export const found = {
     'i'.toLocaleUpperCase([]),
   ],
   later: [
-    // Simulated programs have `navigator` on every version of Node.
-    process.version.startsWith('v20.') || navigator.language,
+    navigator.language,
     globalThis.Temporal?.Instant.fromEpochMilliseconds(noon.getTime()).toLocaleString(),
     globalThis.Temporal?.PlainDate.from('2026-07-04').toLocaleString(),
     globalThis.Temporal?.ZonedDateTime.from('2026-07-04T12:00[Asia/Tokyo]').toLocaleString(),

@@ -1,7 +1,7 @@
 import * as childProcess from 'node:child_process';
 import * as crypto from 'node:crypto';
 import * as inspector from 'node:inspector';
-import { createRequire, register } from 'node:module';
+import Module, { createRequire } from 'node:module';
 import { Socket } from 'node:net';
 import * as repl from 'node:repl';
 import * as tls from 'node:tls';
@@ -31,7 +31,7 @@ const USES: Readonly<Record<string, () => unknown>> = {
   'inspector.open': () => inspector.open(),
   'inspector.Session': () => new inspector.Session(),
   'repl.start': () => repl.start(),
-  'module.register': () => register('./loader.js'),
+  'module.register': () => (Reflect.get(Module, 'register') as (file: string) => void)('./loader.js'),
   'process.abort': () => process.abort(),
   "process.binding('fs').open": () => bindingOf('fs')['open']?.(),
   'process.kill with SIGSTOP': () => process.kill(process.pid, 'SIGSTOP'),

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromBase85, toBase85 } from './base85.ts';
 
-it('round-trips any bytes through base 85, and produces no markup characters', () => {
-  fc.assert(
+it('round-trips any bytes through base 85, and produces no markup characters', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       const text = toBase85(bytes);
       expect(text).toMatch(/^[!#-;=-w]*$/);

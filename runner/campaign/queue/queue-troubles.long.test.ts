@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resultOf } from '../../../cli/testing/fake-backend.ts';
 import { cuttableProxy } from './testing/cuttable-proxy.ts';
@@ -84,7 +84,7 @@ async function troubledPostgres(): Promise<TroubledServer> {
 }
 
 /** Each trouble begins when a worker reaches its seed. */
-const sequences = fc.sample(
+const sequences = await fc.sample(
   fc.uniqueArray(
     fc.record({
       seed: fc.oneof(fc.integer({ min: 1, max: 200 }), fc.constant(200)),

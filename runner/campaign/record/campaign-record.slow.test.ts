@@ -8,7 +8,7 @@ import { campaignDocumentSchema, errorDocumentSchema } from '../../../reports/te
 import { fakeThreads } from '../../testing/fake-threads.ts';
 import { CAMPAIGN } from '../../testing/scripted-campaign.ts';
 import { CampaignRecord } from './campaign-record.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 let sandbox: Sandbox;
 let bench: FakeBackend;
@@ -68,7 +68,7 @@ describe('an interrupted campaign', () => {
     await run('--seeds', '1..40', '--json');
     const whole = timeless();
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.scheduler(),
         fc.array(fc.record({ jobs: fc.integer({ min: 1, max: 4 }), stop: fc.integer({ min: 1, max: 25 }) }), {
           maxLength: 4,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SeedRange } from './worker-pool.ts';
 import { SeedChunks } from './seed-chunks.ts';
@@ -18,8 +18,8 @@ const sizes = (taken: readonly SeedRange[]): number[] => taken.map(({ from, to }
 const NINE_SINGLES = [1, 1, 1, 1, 1, 1, 1, 1, 1];
 
 describe('the seeds of a campaign', () => {
-  it('are handed out in order and once each, however long the runs take', () => {
-    fc.assert(
+  it('are handed out in order and once each, however long the runs take', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1000),
         fc.integer({ min: 1, max: 1000 }),

@@ -5,7 +5,7 @@ import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../../reports/testing/document-schemas.ts';
 import { fakeThreads } from '../../testing/fake-threads.ts';
 import { WorkerTasks } from './worker-tasks.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** The outcome of a campaign: its exit code, its JSON output, and the files that it wrote. */
 interface Came {
@@ -49,7 +49,7 @@ describe('a campaign with several workers', () => {
   it('has the same result as with one worker, in any order', async () => {
     const failing = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), fc.integer({ min: 2, max: 5 }), failing, async (s, jobs, failed) => {
+      fc.property(fc.scheduler(), fc.integer({ min: 2, max: 5 }), failing, async (s, jobs, failed) => {
         const arrange = (bench: FakeBackend): void => {
           bench.outcome = (seed) => resultOf(seed, failed.includes(Number(seed)));
         };
@@ -65,7 +65,7 @@ describe('a campaign with several workers', () => {
   it('aborts at the same seed with the same error as with one worker', async () => {
     const fault = fc.integer({ min: 1, max: 30 });
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), fault, fault, fc.boolean(), async (s, first, second, differs) => {
+      fc.property(fc.scheduler(), fault, fault, fc.boolean(), async (s, first, second, differs) => {
         const arrange = (bench: FakeBackend): void => {
           const asked = new Map<number, number>();
           bench.outcome = (seed) => {
@@ -89,7 +89,7 @@ describe('a campaign with several workers', () => {
 
   it('reports the seeds before the first unfinished one on Ctrl-C', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), fc.integer({ min: 1, max: 60 }), async (s, when) => {
+      fc.property(fc.scheduler(), fc.integer({ min: 1, max: 60 }), async (s, when) => {
         let made = 0;
         const arrange = (bench: FakeBackend, sandbox: Sandbox): void => {
           bench.outcome = (seed) => {
@@ -118,7 +118,7 @@ describe('a campaign with several workers', () => {
   });
 
   it('exits with code 2 before any worker starts if the scenario cannot be opened', async () => {
-    const s = fc.sample(fc.scheduler(), { numRuns: 1, seed: 1 })[0];
+    const s = (await fc.sample(fc.scheduler(), { numRuns: 1, seed: 1 }))[0];
     if (s === undefined) throw new Error('there is one');
     const { code, document } = await campaign(
       2,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND, defineSystem, run } from '../../../sim/index.ts';
 import type { Outbox, Process, ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
@@ -108,7 +108,7 @@ const rings = (...bugs: Ring['bug'][]): fc.Arbitrary<Ring> =>
 
 it('follows a request to the one step at which it has ended, whatever else the nodes do', () =>
   fc.assert(
-    fc.asyncProperty(rings('drops the job', 'sends it nowhere'), async (ring) => {
+    fc.property(rings('drops the job', 'sends it nowhere'), async (ring) => {
       const [branches] = await cluesOf(ring, true);
       const isDropped = ring.bug === 'drops the job';
       const outcome = isDropped ? ': no effect' : `: sends job, which n${ring.size} does not receive`;

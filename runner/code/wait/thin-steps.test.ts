@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countOf, thinSteps } from './thin-steps.ts';
 
@@ -16,8 +16,8 @@ const runs = fc
     }),
   );
 
-it('keeps the number of the steps of each kind, both before the wait and in it', () => {
-  fc.assert(
+it('keeps the number of the steps of each kind, both before the wait and in it', async () => {
+  await fc.assert(
     fc.property(runs, ({ steps, start }) => {
       const thinned = thinSteps(steps, null, ({ n }) => n >= start, RETENTION).steps;
       const keyOf = ({ n, node, signature }: (typeof steps)[number]) => `${n >= start} ${node} ${signature}`;
@@ -29,8 +29,8 @@ it('keeps the number of the steps of each kind, both before the wait and in it',
   );
 });
 
-it('names the first step after the request that it has dropped', () => {
-  fc.assert(
+it('names the first step after the request that it has dropped', async () => {
+  await fc.assert(
     fc.property(runs, ({ steps, start }) => {
       const thinned = thinSteps(steps, steps[start], ({ n }) => n >= start, RETENTION);
       const dropped = steps.slice(start).find(({ n }) => thinned.steps.every((kept) => kept.n !== n));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../../sim/format/yaml/problem.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
@@ -57,7 +57,7 @@ describe('an invalid controller file (S0.1, S4.1)', () => {
     ]);
   });
 
-  it('never makes the parser throw, whatever it contains', () => {
+  it('never makes the parser throw, whatever it contains', async () => {
     const keys = fc.constantFrom(
       'raft',
       'cluster',
@@ -83,7 +83,7 @@ describe('an invalid controller file (S0.1, S4.1)', () => {
         fc.dictionary(keys, tie('tree'), { maxKeys: 4 }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           tree.map((value) => JSON.stringify(value)),

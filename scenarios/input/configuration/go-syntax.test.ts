@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { configurationFiles } from '../../system/configuration-files.ts';
 import { goSyntaxFindings } from './go-syntax.ts';
@@ -73,9 +73,9 @@ it('reports a comment in Latin-1 at its line', () => {
   expect(check(bytes.toString(), bytes)).toEqual({ start: 'refused', lines: [9] });
 });
 
-it('puts each finding about any text at one of its lines', () => {
+it('puts each finding about any text at one of its lines', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a: \t\n-[]{},#"|?&*'), maxLength: 14 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (each) => goSyntaxFindings(each).every(({ line }) => line <= each.split('\n').length)),
     { seed: 1, numRuns: 500 },
   );

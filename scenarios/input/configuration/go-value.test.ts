@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { goDuration, goValueOf } from './go-value.ts';
@@ -6,9 +6,9 @@ import { goDuration, goValueOf } from './go-value.ts';
 const UNITS = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 } as const;
 
 describe('a Go duration', () => {
-  it('is the sum of its components, with an optional sign', () => {
+  it('is the sum of its components, with an optional sign', async () => {
     const part = fc.tuple(fc.nat(999), fc.nat(99), fc.constantFrom('ns', 'us', 'µs', 'ms', 's', 'm', 'h'));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(part, { minLength: 1, maxLength: 4 }),
         fc.constantFrom('', '-', '+'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { configurationFiles } from '../../system/configuration-files.ts';
 import { fileInManifest } from './kubernetes-manifest.ts';
@@ -88,12 +88,12 @@ it('judges a file without `v` like the file itself', () => {
   expect(read(configMap(file))).toEqual(read(file));
 });
 
-it('never throws for a damaged manifest', () => {
+it('never throws for a damaged manifest', async () => {
   const manifest = configMap(FILE);
   const damaged = fc
     .tuple(fc.nat(manifest.length), fc.nat(20), fc.string({ maxLength: 5 }))
     .map(([at, length, text]) => manifest.slice(0, at) + text + manifest.slice(at + length));
-  fc.assert(
+  await fc.assert(
     fc.property(damaged, (text) => {
       expect(() => fileInManifest(text)).not.toThrow();
     }),

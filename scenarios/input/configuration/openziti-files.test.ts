@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import type { Variables } from '../../../sim/index.ts';
@@ -146,9 +146,9 @@ describe('environment variables', () => {
     expect(ignored.map(({ message }) => message)).toEqual(['the unknown key $A is ignored']);
   });
 
-  it('never make the parser throw, whatever the file contains', () => {
+  it('never make the parser throw, whatever the file contains', async () => {
     const piece = fc.constantFrom('$', '{', '}', 'A', '${A}', '$B', '1', ' ', '*');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 12 }), fc.string(), (pieces, value) => {
         const text = JSON.stringify({ identity: { cert: pieces.join('') } });
         fc.pre(!/\{\{.*\}\}/.test(text)); // a template

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../../sim/format/yaml/problem.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
@@ -80,8 +80,8 @@ function expectPositions(text: string, problems: readonly Problem[]): void {
 }
 
 describe('a randomly edited file', () => {
-  it('is a valid scenario, or is rejected with positions', () => {
-    fc.assert(
+  it('is a valid scenario, or is rejected with positions', async () => {
+    await fc.assert(
       fc.property(edits, (all) => {
         const text = edited(SCENARIO, all);
         const parsed = parseScenario('s.yaml', text, { properties: [] });
@@ -91,8 +91,8 @@ describe('a randomly edited file', () => {
     );
   });
 
-  it('is a valid configuration, or is rejected with positions', () => {
-    fc.assert(
+  it('is a valid configuration, or is rejected with positions', async () => {
+    await fc.assert(
       fc.property(edits, (all) => {
         const text = edited(CONFIGURATION, all);
         const parsed = parseConfiguration('c.yaml', text, { HOME: '/root' });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../../sim/index.ts';
 import { scenarioText } from '../../testing/scenario-files.ts';
@@ -28,9 +28,9 @@ describe("the estimated size of a scenario's fault plan", () => {
     expect(checkPlanSize({ name: 'x', summary: 'y', chaos: { swarm: true } }, MAX_RUN)).not.toBeNull();
   });
 
-  it('is never greatly underestimated, so that no plan can exhaust the memory', () => {
+  it('is never greatly underestimated, so that no plan can exhaust the memory', async () => {
     const every = fc.integer({ min: 20_000, max: SECOND });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(),
         every,

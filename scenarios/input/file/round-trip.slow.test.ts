@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from './defaults.ts';
 import { parseScenario } from './parse-scenario.ts';
@@ -9,8 +9,8 @@ import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbi
 const VOCABULARY = { properties: ARBITRARY_PROPERTIES };
 
 describe('a scenario', () => {
-  it('survives a round trip through its file', () => {
-    fc.assert(
+  it('survives a round trip through its file', async () => {
+    await fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         const text = printScenario(scenario);
         const parsed = parseScenario('printed.yaml', text, VOCABULARY);
@@ -21,8 +21,8 @@ describe('a scenario', () => {
     );
   });
 
-  it('is the same in block style and in flow style', () => {
-    fc.assert(
+  it('is the same in block style and in flow style', async () => {
+    await fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         const json = JSON.stringify(jsonOf(scenario));
         const parsed = parseScenario('flow.yaml', json, VOCABULARY);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHaproxy } from './read-haproxy.ts';
 
@@ -140,7 +140,7 @@ const DOUBTFUL: readonly (readonly [line: string, ...repairs: Defect[]])[] = [
   ['novel 1'],
 ];
 
-it('no accepted lines make a file with a known defect sound, unless one may repair it', () => {
+it('no accepted lines make a file with a known defect sound, unless one may repair it', async () => {
   const additions = (defect: Defect) => {
     const lines = DOUBTFUL.filter(([, ...repairs]) => !repairs.includes(defect)).map(([line]) => line);
     // A second request may repair any check.
@@ -155,7 +155,7 @@ it('no accepted lines make a file with a known defect sound, unless one may repa
       return lines.join('\n');
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(files, (text) => defectsOf(text).length > 0),
     { seed: 1, numRuns: 500 },
   );

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { HAPROXY } from '../../nodes/balancer/testing/haproxy.ts';
@@ -44,14 +44,14 @@ function predicted(text: string, passesUnknown: boolean) {
 it.each([1, 2, 3, 4, 5])(
   'the real HAProxy checks servers as the reader says, in 20 generated files (seed %i)',
   async (seed) => {
-    const texts = fc.sample(haproxyFile, { seed, numRuns: 20 });
+    const texts = await fc.sample(haproxyFile, { seed, numRuns: 20 });
     const observed = await observeBackends(texts);
     for (const [at, text] of texts.entries())
       expect.soft(predicted(text, observed[at].leader.passes), text).toEqual(observed[at]);
   },
 );
 
-it('the reader accepts a time if and only if the real HAProxy does, or names its own limit', () => {
+it('the reader accepts a time if and only if the real HAProxy does, or names its own limit', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-haproxy-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const time = fc
@@ -78,7 +78,7 @@ it('the reader accepts a time if and only if the real HAProxy does, or names its
     )
     .map((parts) => parts.join(''));
   const directive = fc.constantFrom('default-server inter', 'default-server fastinter', 'timeout check');
-  fc.assert(
+  await fc.assert(
     fc.property(directive, time, (name, value) => {
       const text = `listen ctrl\n bind ${folder}/in\n ${name} ${value}\n server ctrl1 ${folder}/out check\n`;
       writeFileSync(join(folder, 'haproxy.cfg'), text);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
@@ -145,7 +145,7 @@ describe('an HAProxy configuration (S3.3)', () => {
   });
 });
 
-it('any damaged file gives a valid scenario, or errors at positions within it', () => {
+it('any damaged file gives a valid scenario, or errors at positions within it', async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 3 }),
     fc.constantFrom(
@@ -156,7 +156,7 @@ it('any damaged file gives a valid scenario, or errors at positions within it', 
   );
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(12), piece), { maxLength: 4 });
   const outcomes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(haproxyFile, edits, (valid, changes) => {
       const text = changes.reduce((each, [position, length, inserted]) => {
         const at = position % (each.length + 1);

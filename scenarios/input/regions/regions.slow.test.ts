@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { MILLISECOND, run } from '../../../sim/index.ts';
@@ -32,8 +32,8 @@ function scenarioOf(text: string): Scenario {
 }
 
 describe('regions', () => {
-  it('serve a client during a partition exactly if its side has a majority, at the delay of its distance', () => {
-    fc.assert(
+  it('serve a client during a partition exactly if its side has a majority, at the delay of its distance', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 3 }),
         fc.integer({ min: 1, max: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import { BALANCER_PROFILES } from './balancer-settings.ts';
@@ -41,8 +41,8 @@ describe('the time that the load balancer takes to mark a server down or up (S3.
     [429, ANSWERED],
   ])(
     'stays within the computed bounds for any settings if the server fails its checks with %s',
-    (answer, failing) => {
-      fc.assert(
+    async (answer, failing) => {
+      await fc.assert(
         fc.property(anySettings, (settings) => {
           const responses = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
           const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', responses }], 60);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
@@ -43,9 +43,9 @@ describe("a server's health, as HAProxy counts it (S3.3)", () => {
     },
   );
 
-  it('goes down after exactly fall failures in a row, and up after exactly rise passes, whatever came before', () => {
+  it('goes down after exactly fall failures in a row, and up after exactly rise passes, whatever came before', async () => {
     const counts = fc.record({ fall: fc.integer({ min: 1, max: 5 }), rise: fc.integer({ min: 1, max: 5 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(counts, fc.array(fc.boolean()), (each, checks) => {
         let health = initialHealth(each);
         let up = true;

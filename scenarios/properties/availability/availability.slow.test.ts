@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import { Availability } from './availability.ts';
 import { SAMPLED_PLANS, sampleRun } from './testing/sampled-run.ts';
 
 /** Runs generated plans, and returns the record and the samples of each. */
-const runs = fc.sample(SAMPLED_PLANS, { seed: 1, numRuns: 40 }).map((plan) => {
+const runs = (await fc.sample(SAMPLED_PLANS, { seed: 1, numRuns: 40 })).map((plan) => {
   let record: Availability | undefined;
   const sampled = sampleRun(plan, (context, view) => (record = Availability.of(context, view)));
   return { plan, ...sampled, record: record ?? expect.unreachable() };

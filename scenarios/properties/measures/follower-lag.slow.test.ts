@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findingsWatch } from '../../observers/findings/cluster-observer.ts';
 import { asMember } from '../../nodes/raft-cluster/types.ts';
@@ -42,7 +42,7 @@ function oracle(view: View, expected: { lag: number; repeats: number }): Cluster
   };
 }
 
-it('the lag and the repeated snapshots are those that the states and the notes show', () => {
+it('the lag and the repeated snapshots are those that the states and the notes show', async () => {
   const settings = fc.record({
     trailingLogs: fc.constantFrom(0, 2, 5, 1000),
     downFor: fc.integer({ min: 1, max: 10 }),
@@ -50,7 +50,7 @@ it('the lag and the repeated snapshots are those that the states and the notes s
     system: fc.constantFrom('raft', 'controllers'),
   });
   const repeats: number[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(settings, fc.integer({ min: 1, max: 1000 }), (chosen, seed) => {
       const expected = { lag: 0, repeats: 0 };
       const { measures } = watchScenario(keysOf(chosen), seed, () => [(view) => oracle(view, expected)]);

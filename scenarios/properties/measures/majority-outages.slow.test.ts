@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { watchScenario } from '../../testing/watch-scenario.ts';
 import type { Reporter, View } from '../cluster.ts';
@@ -59,9 +59,9 @@ function faultOf({ kind, at, length }: { kind: string; at: number; length: numbe
 
 const about = (seconds: number): unknown => expect.closeTo(seconds, 1);
 
-it('the outages and the failover times follow from the plan', () => {
+it('the outages and the failover times follow from the plan', async () => {
   let shortened = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(plans, fc.integer({ min: 1, max: 1000 }), (plan, seed) => {
       const faults = plan.flatMap((fault, node) =>
         fault === null ? [] : [faultOf(fault, `ctrl${node + 1}`)],

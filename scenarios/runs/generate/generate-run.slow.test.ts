@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../../sim/index.ts';
 import type { Fault } from '../../../sim/index.ts';
@@ -22,8 +22,8 @@ const faultsOf = (generated: GeneratedRun): readonly Fault[] =>
   generated.plan.faults.map(({ fault }) => fault);
 
 describe('generating a run from a scenario', () => {
-  it('gives the same run for the same seed', () => {
-    fc.assert(
+  it('gives the same run for the same seed', async () => {
+    await fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         expect(generateRun(scenario, seed)).toEqual(generateRun(scenario, seed));
       }),
@@ -42,8 +42,8 @@ describe('generating a run from a scenario', () => {
     expect(requests.length).toBeGreaterThan(490_000);
   });
 
-  it('gives plain JSON that survives a trace without loss', () => {
-    fc.assert(
+  it('gives plain JSON that survives a trace without loss', async () => {
+    await fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         const generated = generateRun(scenario, seed);
         expect(JSON.parse(JSON.stringify(generated))).toEqual(generated);
@@ -52,8 +52,8 @@ describe('generating a run from a scenario', () => {
     );
   });
 
-  it('gives valid Raft settings, sorted times within the run, and existing node names', () => {
-    fc.assert(
+  it('gives valid Raft settings, sorted times within the run, and existing node names', async () => {
+    await fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         const generated = generateRun(scenario, seed);
         expect(optionErrors(generated.options)).toEqual([]);

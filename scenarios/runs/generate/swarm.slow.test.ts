@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../sim/index.ts';
 import { CHAOS_KINDS } from '../../input/file/scenario-keywords.ts';
@@ -257,8 +257,8 @@ describe('a generated plan never', () => {
     fc.integer({ min: 0, max: 1_000_000 }),
   );
 
-  it('loses the disks of more than a minority, whichever removals take effect', () => {
-    fc.assert(
+  it('loses the disks of more than a minority, whichever removals take effect', async () => {
+    await fc.assert(
       fc.property(plans, ([scenario, seed]) => {
         const generated = generateRun(scenario, seed);
         const { lost, leaving, leaders } = votersGone(generated);

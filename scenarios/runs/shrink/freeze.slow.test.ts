@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
@@ -60,9 +60,9 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
     }
   });
 
-  it.each(NAMES)('can be written to a file that gives the same run, for any seed of %s', (name) => {
+  it.each(NAMES)('can be written to a file that gives the same run, for any seed of %s', async (name) => {
     const scenario = openScenario(name);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const frozen = freezeScenario(scenario, generateRun(scenario, seed), 'log-matching');
         // Thousands of reads and writes take long to parse, and differ only in their numbers.

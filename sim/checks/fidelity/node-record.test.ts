@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NodeRecord } from './node-record.ts';
 
@@ -49,12 +49,12 @@ it.each([1, -1])('allows the largest drift since the last check, and 2 µs for r
   expect([502, 103].map(accepts)).toEqual([true, false]);
 });
 
-it('expects a clock to advance exactly while it is not suspended', () => {
+it('expects a clock to advance exactly while it is not suspended', async () => {
   const actions = fc.tuple(
     fc.constantFrom('suspend', 'pause', 'heal', 'check'),
     fc.integer({ min: 1, max: 5 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(actions, { minLength: 10 }), (steps) => {
       const node = started();
       let [now, local, stoppedUntil] = [0, 0, 0];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { AbsentFields } from './absent-fields.ts';
 
@@ -113,9 +113,9 @@ it('lets a real check read a state that the condition has kept from a probe', ()
   expect(JSON.stringify(kept)).toBe(JSON.stringify({ log }));
 });
 
-it('accepts a field that is present in any one check', () => {
+it('accepts a field that is present in any one check', async () => {
   const position = fc.integer({ min: 0, max: 99 });
-  fc.assert(
+  await fc.assert(
     fc.property(position, (at) => {
       const states = Array.from({ length: 100 }, (_, each) =>
         each === at ? { ...MEMBER, leader: 1 } : MEMBER,
@@ -126,8 +126,8 @@ it('accepts a field that is present in any one check', () => {
   );
 });
 
-it('shows a probe the same data as the check', () => {
-  fc.assert(
+it('shows a probe the same data as the check', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 3 }), (state) => {
       let seen = '';
       unmetBy((world) => (seen = JSON.stringify(world.state('a'))), [state]);

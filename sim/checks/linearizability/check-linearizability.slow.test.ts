@@ -279,20 +279,26 @@ describe('the window of a history that is not linearizable', () => {
 });
 
 describe('the running time of a check', () => {
-  it('grows linearly with the length of the history, not quadratically', () => {
-    const stepsOf = (operations: number): number => {
-      const drawing = registerGenerator({ values: 5, keys: 1 });
-      const shape = { ...FAIR, operations, processes: 5, failed: 0, unknown: 0 };
-      const history = randomHistory(drawing, shape, diceOf('long'));
-      let calls = 0;
-      const beginning: typeof register.beginning = (input) => {
-        calls += 1;
-        return register.beginning?.(input);
-      };
-      expect(checkLinearizability({ ...register, beginning }, history).verdict).toBe('linearizable');
-      return calls;
+  /** Returns how often the lookahead examines an operation of a valid history. */
+  function lookaheadsOf(operations: number, processes: number): number {
+    const drawing = registerGenerator({ values: 5, keys: 1 });
+    const shape = { ...FAIR, operations, processes, failed: 0, unknown: 0 };
+    const history = randomHistory(drawing, shape, diceOf('long'));
+    let calls = 0;
+    const beginning: typeof register.beginning = (input) => {
+      calls += 1;
+      return register.beginning?.(input);
     };
-    expect(stepsOf(16_000)).toBeLessThan(6 * stepsOf(4_000));
+    expect(checkLinearizability({ ...register, beginning }, history).verdict).toBe('linearizable');
+    return calls;
+  }
+
+  it('grows linearly with the length of the history, not quadratically', () => {
+    expect(lookaheadsOf(16_000, 20)).toBeLessThan(6 * lookaheadsOf(4_000, 20));
+  });
+
+  it('includes no lookahead if the search is never stuck', () => {
+    expect(lookaheadsOf(4_000, 5)).toBe(0);
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from './check-linearizability.ts';
 import type { HistoryEvent } from './spec/history.ts';
@@ -39,8 +39,8 @@ const history = fc
   });
 
 describe('the initial state of objects', () => {
-  it('can be specified, and another one is suggested if it would make the history linearizable', () => {
-    fc.assert(
+  it('can be specified, and another one is suggested if it would make the history linearizable', async () => {
+    await fc.assert(
       fc.property(history, fc.constantFrom(...VALUES), (events, initial) => {
         const { verdict, otherInitial } = checkLinearizability(compareAndSetRegister, events, { initial });
         const fitting = VALUES.filter((each) => bruteForce(compareAndSetRegister, events, each));

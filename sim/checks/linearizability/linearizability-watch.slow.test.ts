@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../primitives/random/stream.ts';
 import { checkLinearizability } from './check-linearizability.ts';
@@ -108,8 +108,8 @@ describe.each([
 ] as [string, SequentialModel<ScalarState, unknown, Scalar>, fc.Arbitrary<Move<unknown>[]>][])(
   'an incremental linearizability checker for %s',
   (_, model, arbitrary) => {
-    it('detects the first non-linearizable prefix, and agrees with brute force on every prefix', () => {
-      fc.assert(
+    it('detects the first non-linearizable prefix, and agrees with brute force on every prefix', async () => {
+      await fc.assert(
         fc.property(arbitrary, (drawn) => {
           const history = historyOf(drawn);
           const { verdicts } = follow(model, history);
@@ -122,8 +122,8 @@ describe.each([
       );
     });
 
-    it('reports a window that is non-linearizable by itself, like the check of the whole history', () => {
-      fc.assert(
+    it('reports a window that is non-linearizable by itself, like the check of the whole history', async () => {
+      await fc.assert(
         fc.property(arbitrary, (drawn) => {
           const history = historyOf(drawn);
           const { watch } = follow(model, history);

@@ -19,7 +19,7 @@ function signatureOfCluster(roles: string[], blamed: string, lastSeparator: stri
   return signature(message, { node: blamed });
 }
 
-it('two failures are one kind exactly if each role has no, one or several members in both', () => {
+it('two failures are one kind exactly if each role has no, one or several members in both', async () => {
   const census = (roles: string[]) =>
     ROLES.map((role) => Math.min(2, roles.filter((each) => each === role).length)).join();
   const failures = fc.tuple(
@@ -27,7 +27,7 @@ it('two failures are one kind exactly if each role has no, one or several member
     fc.constantFrom(...SERVERS),
     fc.constantFrom(', ', ' and ', ', and ', '; '),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(failures, failures, (one, other) => {
       const isOneKind = signatureOfCluster(...one) === signatureOfCluster(...other);
       expect(isOneKind).toBe(census(one[0]) === census(other[0]));
@@ -64,8 +64,8 @@ it.each([
   expect(signature('no index', {}, places)).toBe(expected);
 });
 
-it('the option accept takes the signature of any message', () => {
-  fc.assert(
+it('the option accept takes the signature of any message', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...'ab1 |#,.\n{}ü') }), (message) => {
       expect(validateAccept([{ failure: signature(message), reason: 'known' }])).toBeNull();
     }),

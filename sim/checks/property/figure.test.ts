@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseFigure } from './figure.ts';
 import type { FigurePart } from './figure.ts';
@@ -30,12 +30,12 @@ describe('parseFigure', () => {
     },
   );
 
-  it('preserves every character of any text', () => {
+  it('preserves every character of any text', async () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom('{', '}', '(s)', '.', 'checks', 'limit', '.p99}', '\n'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const figure = pieces.join('');
         expect(parseFigure(figure).map(print).join('')).toBe(figure);

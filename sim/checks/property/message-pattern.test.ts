@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { signatureOf } from './signature.ts';
 import { patternOf, patternOfError } from './message-pattern.ts';
@@ -112,9 +112,9 @@ it('groups errors whose messages differ in single-word values', () => {
   expect(kind('connect ECONNREFUSED 10.0.0.1:80')).toBeUndefined();
 });
 
-it('derives a message pattern from any source text and any message without throwing', () => {
+it('derives a message pattern from any source text and any message without throwing', async () => {
   const source = fc.string({ unit: fc.constantFrom('`', '$', '{', '}', "'", '"', '\\', 'a', ' ') });
-  fc.assert(
+  await fc.assert(
     fc.property(source, source, (code, message) => {
       const invariant = Object.assign(() => true, { toString: () => code });
       expect(typeof patternOf(message, invariant, { message }, [code])).toBe('string');

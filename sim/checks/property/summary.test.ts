@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { summarise } from './summary.ts';
 
@@ -10,8 +10,8 @@ describe('a summary', () => {
     expect(summarise([])).toBe(null);
   });
 
-  it('consists of observed values in ascending order, and does not depend on the order of observation', () => {
-    fc.assert(
+  it('consists of observed values in ascending order, and does not depend on the order of observation', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1, maxLength: 50 }), (values) => {
         const summary = summarise(values);
         if (summary === null) throw new Error('there are observations');

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WakeList } from './wake-list.ts';
 
 describe('the list of wake-ups', () => {
-  it('pops them in order of time, with ties in insertion order', () => {
+  it('pops them in order of time, with ties in insertion order', async () => {
     const asked = fc.array(fc.option(fc.nat({ max: 3 }), { freq: 3 }), { maxLength: 80, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(asked, (operations) => {
         const list = new WakeList();
         let model: { at: number; monitor: number }[] = [];

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Backoffs, MAX_BACKOFF } from './backoffs.ts';
 
 const node = fc.nat(2);
 const peersOf = (state: unknown) => state as number[];
 
-it('counts each instant at which some connection among the nodes is in backoff once', () => {
+it('counts each instant at which some connection among the nodes is in backoff once', async () => {
   const steps = fc.array(fc.tuple(node, fc.array(node, { maxLength: 3 })), { maxLength: 30 });
   const property = fc.property(steps, fc.subarray([0, 1, 2]), fc.nat(10), (script, nodes, since) => {
     const view = { now: 0 };
@@ -22,7 +22,7 @@ it('counts each instant at which some connection among the nodes is in backoff o
 
     expect(backoffs.timeAmong(nodes, since)).toBe(expected);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('a backoff that never ends extends a wait only so far', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { configurationOf, hasQuorum } from './configuration.ts';
 import { Membership } from './membership.ts';
@@ -23,9 +23,9 @@ function changingTo(voters: number[]) {
   return membership;
 }
 
-it('a quorum of a joint configuration overlaps each quorum of its two parts', () => {
+it('a quorum of a joint configuration overlaps each quorum of its two parts', async () => {
   const nodes = fc.subarray(NODES, { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(nodes, nodes, nodes, (voters, oldVoters, group) => {
       const rest = NODES.filter((node) => !group.includes(node));
       const canBeOutvoted = [voters, oldVoters].some((part) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SystemInput } from '../../runs/input/system-input.ts';
 import { hasOtherLengths, lengthRangesOf, withOtherLength } from './fault-lengths.ts';
@@ -35,7 +35,7 @@ it('a fault that has the only known length, or is of another kind, is not varied
   expect(hasOtherLengths(inputWith([crash('b', 1, 300), pause]), RANGES)).toBe(false);
 });
 
-it('only one fault changes its length, and stays within its range', () => {
+it('only one fault changes its length, and stays within its range', async () => {
   const faults = fc.array(fc.tuple(fc.nat(999), fc.integer({ min: 1, max: 1500 })), { minLength: 1 });
   const property = fc.property(faults, fc.integer({ min: 1, max: 50 }), (times, number) => {
     const input = inputWith(times.map(([at, length]) => crash('a', at, length)));
@@ -44,5 +44,5 @@ it('only one fault changes its length, and stays within its range', () => {
     expect(changed.length).toBeLessThanOrEqual(1);
     expect(changed.filter((length) => length < 20 || length > 5000)).toEqual([]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { farFewerItems, fewerItems, lastItems, oneOrTwoItems } from './shrink-list.ts';
 import { shrinkFully } from './testing/shrink-fully.ts';
@@ -27,8 +27,8 @@ function lot(list: readonly number[], salt: number, odds: number): boolean {
 }
 
 describe('a shrunk list', () => {
-  it('has exactly the items that the failure needs, in the original order', () => {
-    fc.assert(
+  it('has exactly the items that the failure needs, in the original order', async () => {
+    await fc.assert(
       fc.property(distinct, fc.func(fc.boolean()), (list, isNeeded) => {
         const needed = list.filter(isNeeded);
         const fails = (left: readonly number[]): string | null =>
@@ -39,8 +39,8 @@ describe('a shrunk list', () => {
     );
   });
 
-  it('has no removable item, whatever the failure depends on', () => {
-    fc.assert(
+  it('has no removable item, whatever the failure depends on', async () => {
+    await fc.assert(
       fc.property(lottery, ([list, salt, odds]) => {
         const whole = JSON.stringify(list);
         const fails = (left: readonly number[]): string | null =>
@@ -53,8 +53,8 @@ describe('a shrunk list', () => {
     );
   });
 
-  it('never fails in a different way', () => {
-    fc.assert(
+  it('never fails in a different way', async () => {
+    await fc.assert(
       fc.property(distinct, fc.func(fc.constantFrom('as before', 'otherwise', null)), (list, outcome) => {
         const told = (left: readonly number[]): string | null =>
           left === list ? 'as before' : outcome(left);
@@ -66,8 +66,8 @@ describe('a shrunk list', () => {
     );
   });
 
-  it('takes the same attempts each time, without repetition, and at most about n log n of them', () => {
-    fc.assert(
+  it('takes the same attempts each time, without repetition, and at most about n log n of them', async () => {
+    await fc.assert(
       fc.property(distinct, fc.func(fc.boolean()), (list, isNeeded) => {
         const needed = list.filter(isNeeded);
         const fails = (left: readonly number[]): string | null =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, TimedFault } from '../../primitives/plan/fault-plan.ts';
 import { rounderTimes, smallerNumbers } from '../../primitives/plan/simpler-number.ts';
@@ -53,9 +53,9 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
 const timed = fc.record({ at: time, fault });
 
 describe('simpler faults', () => {
-  it('terminate, whichever candidate the search continues from', () => {
-    fc.assert(
-      fc.property(timed, fc.infiniteStream(fc.nat()), (start, picks) => {
+  it('terminate, whichever candidate the search continues from', async () => {
+    await fc.assert(
+      fc.property(timed, fc.iterator(fc.nat(), { minLength: Infinity }), (start, picks) => {
         let now: TimedFault = start;
         let steps = 0;
         for (const pick of picks) {
@@ -71,8 +71,8 @@ describe('simpler faults', () => {
     );
   });
 
-  it('have positive integer times, and at least two groups in a partition', () => {
-    fc.assert(
+  it('have positive integer times, and at least two groups in a partition', async () => {
+    await fc.assert(
       fc.property(timed, (start) => {
         for (const { at, fault: simpler } of simplerFaults(start, END)) {
           expect(Number.isSafeInteger(at) && at >= 0).toBe(true);

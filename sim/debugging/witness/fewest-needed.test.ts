@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fewestNeeded } from './fewest-needed.ts';
 
@@ -10,8 +10,8 @@ function found(count: number, isEnough: (items: readonly number[]) => boolean): 
   return [round.value, rounds];
 }
 
-it('finds the needed items among many others in few rounds', () => {
-  fc.assert(
+it('finds the needed items among many others in few rounds', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(999), { maxLength: 8 }), (needed) => {
       const [left, rounds] = found(1_000, (items) => needed.every((item) => items.includes(item)));
       expect(left).toEqual(needed.toSorted((a, b) => a - b));

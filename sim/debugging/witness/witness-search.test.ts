@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { witnessSearch } from './witness-search.ts';
 import type { EventMask } from './witness-search.ts';
@@ -16,8 +16,8 @@ function found(
   return [round.value, rounds];
 }
 
-it("finds, in few runs, each node's last event that a monitor must see to report the violation", () => {
-  fc.assert(
+it("finds, in few runs, each node's last event that a monitor must see to report the violation", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 10, max: 100_000 }),
       fc.array(fc.option(fc.double({ min: 0, max: 1, noNaN: true }), { nil: null }), {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   count,
@@ -13,9 +13,9 @@ import {
 } from './number-format.ts';
 
 describe('number formatting', () => {
-  it('separates thousands with commas', () => {
+  it('separates thousands with commas', async () => {
     expect([0, 7, 999, 1_000, 1_234_567].map(count)).toEqual(['0', '7', '999', '1,000', '1,234,567']);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (n) => count(n).replaceAll(',', '') === String(n)),
       { seed: 1 },
     );
@@ -71,8 +71,8 @@ describe('number formatting', () => {
     expect(duration(milliseconds)).toBe(text);
   });
 
-  it('formats every duration with a unit, and never as 60 seconds or 60 minutes', () => {
-    fc.assert(
+  it('formats every duration with a unit, and never as 60 seconds or 60 minutes', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1e9, noNaN: true }), (milliseconds) => {
         const text = duration(milliseconds);
         expect(text).toMatch(/^[\d.]+ (µs|ms|s|min|h)( \d+ (s|min))?$/);

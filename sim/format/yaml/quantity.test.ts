@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONGEST_DURATION, formatDuration, parseDuration } from '../../index.ts';
 import { readWith } from '../testing/read-with.ts';
@@ -77,8 +77,8 @@ describe('a duration in Go notation', () => {
     ).toEqual(['0s', '1us', '1.25ms', '200ms', '1.5s', '1m30s', '1h', '1h30m0.000001s']);
   });
 
-  it('survives a round trip to the microsecond', () => {
-    fc.assert(
+  it('survives a round trip to the microsecond', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: LONGEST_DURATION }), (micros) => {
         expect(parseDuration(formatDuration(micros))).toBe(micros);
       }),
@@ -86,8 +86,8 @@ describe('a duration in Go notation', () => {
     );
   });
 
-  it('sums exactly, however it is split into components', () => {
-    fc.assert(
+  it('sums exactly, however it is split into components', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 99 }),
         fc.integer({ min: 0, max: 59 }),
@@ -145,8 +145,8 @@ describe('quantities', () => {
 
   it.each(samples)(
     'of the kind "%s" survive formatting and parsing, and match their regular expression',
-    (_what, quantity, values) => {
-      fc.assert(
+    async (_what, quantity, values) => {
+      await fc.assert(
         fc.property(values, (value) => {
           const text = quantity.print(value);
           expect(quantity.parse(text)).toBe(value);

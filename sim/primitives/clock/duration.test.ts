@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatDuration, microsOf, microsOfText, parseDuration, readDuration } from './duration.ts';
 
@@ -25,7 +25,7 @@ it.each(['10mins', '2minutes', '5 m s', '5m in', '1. 5s', '3secs', '1hr', '1M', 
   },
 );
 
-it('reads a sum of components only if the table has each whole unit', () => {
+it('reads a sum of components only if the table has each whole unit', async () => {
   const table = new Map(
     Object.entries({ h: 3600e6, m: 60e6, min: 60e6, s: 1e6, ms: 1e3, us: 1, µs: 1, μs: 1 }),
   );
@@ -35,7 +35,7 @@ it('reads a sum of components only if the table has each whole unit', () => {
   );
   const space = fc.constantFrom('', ' ', ' \t');
   const components = fc.array(fc.tuple(fc.nat(999), space, unit, space), { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(components, (parts) => {
       const sum = parts.reduce((soFar, [count, , name]) => soFar + count * (table.get(name) ?? NaN), 0);
       expect(readDuration(parts.flat().join(''))).toBe(Number.isNaN(sum) ? null : sum);
@@ -44,20 +44,20 @@ it('reads a sum of components only if the table has each whole unit', () => {
   );
 });
 
-it('reads what it formats', () => {
+it('reads what it formats', async () => {
   const micros = fc.integer({ min: 0, max: 1e13 });
-  fc.assert(
+  await fc.assert(
     fc.property(micros, (value) => readDuration(formatDuration(value)) === value),
     { seed: 1 },
   );
 });
 
-it("agrees with Go's notation wherever that has a value", () => {
+it("agrees with Go's notation wherever that has a value", async () => {
   const text = fc.string({
     unit: fc.constantFrom('1', '0', '.', ' ', '-', 'm', 's', 'h', 'in', 'u'),
     maxLength: 5,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (value) => readDuration(value) === (parseDuration(value) ?? readDuration(value))),
     { seed: 1, numRuns: 1000 },
   );

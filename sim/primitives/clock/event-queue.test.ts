@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 
@@ -44,8 +44,8 @@ const delay = fc.oneof(
 const operation = fc.oneof({ weight: 3, arbitrary: delay }, { weight: 2, arbitrary: fc.constant(null) });
 
 describe('the event queue', () => {
-  it('pops in order of time, ties first in first out, like a sorted list', () => {
-    fc.assert(
+  it('pops in order of time, ties first in first out, like a sorted list', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 200 }), fc.nat({ max: 2 ** 33 }), (operations, start) => {
         const queue = new EventQueue<Entry>();
         const model = new NaiveQueue();

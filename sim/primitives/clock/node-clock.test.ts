@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeClock } from './node-clock.ts';
 
@@ -34,8 +34,8 @@ describe("a node's clock", () => {
     expect(clock.read(350)).toBe(201);
   });
 
-  it('is monotonic, even across rate changes', () => {
-    fc.assert(
+  it('is monotonic, even across rate changes', async () => {
+    await fc.assert(
       fc.property(
         time,
         fc.array(fc.tuple(fc.integer({ min: 0, max: 100_000 }), fc.option(ppm)), { maxLength: 30 }),
@@ -61,8 +61,8 @@ describe("a node's clock", () => {
     );
   });
 
-  it('computes the earliest true time at which it reaches a reading', () => {
-    fc.assert(
+  it('computes the earliest true time at which it reaches a reading', async () => {
+    await fc.assert(
       fc.property(ppm, time, fc.integer({ min: 1, max: 2 ** 36 }), (rate, offset, ahead) => {
         const clock = new NodeClock(offset, rate);
         const local = clock.read(0) + ahead;

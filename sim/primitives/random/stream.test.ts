@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Stream } from './stream.ts';
 import { streams } from './streams.ts';
@@ -8,8 +8,8 @@ function draws(stream: Stream, count: number, min: number, max: number): number[
 }
 
 describe('a random stream', () => {
-  it('draws integers from an inclusive range of any width', () => {
-    fc.assert(
+  it('draws integers from an inclusive range of any width', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.integer({ min: -(2 ** 50), max: 2 ** 50 }),

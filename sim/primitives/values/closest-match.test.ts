@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { editDistance, closestMatch } from './closest-match.ts';
 
@@ -21,8 +21,8 @@ describe('closestMatch', () => {
     expect(closestMatch('ab', ['aa', 'bb'])).toBe('aa');
   });
 
-  it('returns the word itself if it is correct', () => {
-    fc.assert(
+  it('returns the word itself if it is correct', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.stringMatching(/^[a-z]{1,9}$/), { minLength: 1 }), fc.nat(), (words, n) => {
         const word = words[n % words.length] ?? '';
         expect(closestMatch(word, words)).toBe(word);
@@ -43,8 +43,8 @@ describe('the edit distance', () => {
     expect(editDistance(a, b)).toBe(distance);
   });
 
-  it('is symmetric, 0 only between equal words, and at most the longer word', () => {
-    fc.assert(
+  it('is symmetric, 0 only between equal words, and at most the longer word', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 8 }), fc.string({ maxLength: 8 }), (a, b) => {
         const distance = editDistance(a, b);
         expect(distance).toBe(editDistance(b, a));

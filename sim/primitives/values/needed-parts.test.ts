@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { neededParts, partAt } from './needed-parts.ts';
 
@@ -12,8 +12,8 @@ const hasTwice = (state: unknown): boolean => {
   return charges.some((key, at) => charges.indexOf(key) < at);
 };
 
-it('finds the two equal items of a list, whatever else it contains', () => {
-  fc.assert(
+it('finds the two equal items of a list, whatever else it contains', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.string(), { minLength: 1, maxLength: 40 }),
       fc.nat(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromPortable, toPortable } from './portable-json.ts';
 import type { Json } from './portable-json.ts';
@@ -8,8 +8,8 @@ function throughText(value: unknown): unknown {
 }
 
 describe('portable JSON', () => {
-  it('round-trips every value, including those that JSON cannot represent', () => {
-    fc.assert(
+  it('round-trips every value, including those that JSON cannot represent', async () => {
+    await fc.assert(
       fc.property(
         fc.anything({
           withBigInt: true,
@@ -49,8 +49,8 @@ describe('portable JSON', () => {
     expect(throughText({ at: { toJSON: () => 'told' } })).toEqual({ at: 'told' });
   });
 
-  it('gives equal texts for equal values, whatever the order of their fields', () => {
-    fc.assert(
+  it('gives equal texts for equal values, whatever the order of their fields', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (record) => {
         const turned = Object.fromEntries(Object.entries(record).reverse());
         expect(JSON.stringify(toPortable(turned))).toBe(JSON.stringify(toPortable(record)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RollingHash, continuedDigest, digestOfText } from './rolling-hash.ts';
 
@@ -11,8 +11,8 @@ function hashOf(words: readonly number[]): string {
 const word = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
 
 describe('the rolling hash', () => {
-  it('differs for sequences that differ in a value, in order or in length', () => {
-    fc.assert(
+  it('differs for sequences that differ in a value, in order or in length', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.array(word, { maxLength: 5 }), { selector: String, minLength: 2 }),
         (sequences) => {
@@ -33,9 +33,9 @@ describe('the rolling hash', () => {
     expect(Math.abs(changed / 32 - 32)).toBeLessThan(4);
   });
 
-  it('gives the same result for mixThree as for three calls of mix', () => {
-    fc.assert(
-      fc.property(word, word, word, word, (first, ...three) => {
+  it('gives the same result for mixThree as for three calls of mix', async () => {
+    await fc.assert(
+      fc.property(word, fc.tuple(word, word, word), (first, three) => {
         const hash = new RollingHash();
         hash.mix(first);
         hash.mixThree(...three);
@@ -50,9 +50,9 @@ describe('the rolling hash', () => {
     expect(new Set(texts.map(digestOfText)).size).toBe(texts.length);
   });
 
-  it('of a text can be computed incrementally from its parts', () => {
+  it('of a text can be computed incrementally from its parts', async () => {
     const isSame = (a: string, b: string): boolean =>
       continuedDigest(digestOfText(a), b) === digestOfText(a + b);
-    fc.assert(fc.property(fc.string(), fc.string(), isSame), { seed: 1 });
+    await fc.assert(fc.property(fc.string(), fc.string(), isSame), { seed: 1 });
   });
 });

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DeepFreeze } from './deep-freeze.ts';
 import { withWatchedReads } from './watched-reads.ts';
 
-it('the view of a frozen value has the same content, and reports each read with its path', () => {
+it('the view of a frozen value has the same content, and reports each read with its path', async () => {
   const property = fc.property(fc.json(), (text) => {
     const root = new DeepFreeze().of({ value: JSON.parse(text) as unknown });
     let reads = 0;
@@ -14,7 +14,7 @@ it('the view of a frozen value has the same content, and reports each read with 
     expect(JSON.stringify(view)).toBe(JSON.stringify(root));
     expect(reads).toBeGreaterThan(0);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('keeps identities, leaves instances of classes alone, and protects the original', () => {

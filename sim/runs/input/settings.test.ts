@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { streams } from '../../primitives/random/streams.ts';
 import { differingDefaults, drawnFrom, settingsOf, smallerSettings, validateSettings } from './settings.ts';
@@ -12,9 +12,9 @@ const SETTINGS: Settings = {
   fenced: { kind: 'flag', default: true, summary },
 };
 
-it('draws a share from within any range that a file can state', () => {
+it('draws a share from within any range that a file can state', async () => {
   const steps = fc.oneof(fc.nat(1e8), fc.nat(1e5), fc.nat(3));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, steps, fc.nat(), (from, width, seed) => {
       const [min, max] = [from / 1e8, Math.min(1e8, from + width) / 1e8];
       const share = drawnFrom([min, max], streams(seed).stream('share'), 'share');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatDuration } from '../../primitives/clock/duration.ts';
 import { always } from '../../checks/invariants/always.ts';
@@ -33,9 +33,9 @@ it.each([
   expect(() => defineSystem({ ...parts, network })).toThrow(message);
 });
 
-it('reads every range of durations, and refuses any other text by the name of the field', () => {
+it('reads every range of durations, and refuses any other text by the name of the field', async () => {
   const micros = fc.nat(10_000_000);
-  fc.assert(
+  await fc.assert(
     fc.property(micros, micros, fc.string({ unit: fc.constantFrom(...'019.ms -') }), (min, more, text) => {
       const latency = `${formatDuration(min)}..${formatDuration(min + more)}`;
       expect(readNetwork({ latency })).toEqual({ latency: [min, min + more] });

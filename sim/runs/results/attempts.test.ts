@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { AttemptCounter } from './attempts.ts';
 import type { Attempts } from './attempts.ts';
@@ -23,9 +23,9 @@ function expectCounts({ tried, succeeded, failures }: Attempts, attempts: Attemp
   expect(times.reduce((sum, each) => sum + each, succeeded)).toBe(tried);
 }
 
-it('adds up the attempts of several runs, in total and for each target', () => {
+it('adds up the attempts of several runs, in total and for each target', async () => {
   const attempt = fc.tuple(fc.constantFrom('/a', '/b'), fc.constantFrom(null, 'reset', 'timeout'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(attempt, { minLength: 1 }), { minLength: 1 }), (runs) => {
       const total = new AttemptCounter('requests');
       for (const run of runs) total.add(counterOf(run).attempts);

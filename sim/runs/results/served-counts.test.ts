@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addServed } from './served-counts.ts';
 
 const NONE = { asked: 0, served: 0 };
 
-it('counts each cause with its first seed, however the runs are split into shards', () => {
+it('counts each cause with its first seed, however the runs are split into shards', async () => {
   const reasons = fc.array(fc.constantFrom('BUSY', 'NOT_LEADER', 'NO_RESPONSE'), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(reasons, fc.nat(10), (bySeed, split) => {
       const runs = bySeed.map((reason, firstSeed) => ({
         asked: 1,

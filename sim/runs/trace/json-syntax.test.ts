@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findJsonSyntaxError } from './json-syntax.ts';
 
@@ -21,12 +21,12 @@ describe('a JSON syntax error', () => {
     expect(findJsonSyntaxError(`${'['.repeat(1_100)}${']'.repeat(1_100)}`)).toBeNull();
   });
 
-  it('is found exactly if JSON.parse throws', () => {
+  it('is found exactly if JSON.parse throws', async () => {
     const json = fc.json().map((text) => text.slice(0, 200));
     const damaged = fc
       .tuple(json, fc.nat({ max: 200 }), fc.constantFrom('', '"', '}', ',', '\\', 'x', '1'))
       .map(([text, at, put]) => text.slice(0, at) + put + text.slice(at + 1));
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, (text) => {
         let refused = false;
         try {

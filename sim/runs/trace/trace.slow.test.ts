@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { registerRun } from '../../testing/register-run.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
@@ -141,8 +141,8 @@ describe('a trace', () => {
     expect(replayRegister(told).divergence).toBe(null);
   });
 
-  it('with an edited event diverges at that line, and still yields the current verdict', () => {
-    fc.assert(
+  it('with an edited event diverges at that line, and still yields the current verdict', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: written.lines.length - 1 }), (line) => {
         const { divergence, result } = replayRegister(
           edited(line, (text) => text.replace(/"t":(\d+)/, '"t":1$1')),
@@ -226,9 +226,9 @@ describe('an invalid trace is rejected with its line, column and expected conten
     expect(fault.message).toContain('expected another event, or the footer with the verdict');
   });
 
-  it('wherever it is truncated', () => {
+  it('wherever it is truncated', async () => {
     const text = written.lines.join('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: text.length - 2 }), (length) => {
         expect(faultIn(text.slice(0, length)).line).toBeGreaterThan(0);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { worldFidelity } from '../../checks/fidelity/world-fidelity.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
@@ -42,14 +42,14 @@ function batchedResponses(arrivals: readonly number[]): number[] {
 }
 
 describe('group commit', () => {
-  it('responds when a runtime that saves each batch once would', () => {
+  it('responds when a runtime that saves each batch once would', async () => {
     // No request arrives at the instant at which a save ends.
     const times = fc.uniqueArray(fc.integer({ min: 1, max: 2000 }), {
       maxLength: 40,
       size: 'max',
       selector: (at) => at % SAVE,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(times, (unsorted) => {
         const arrivals = unsorted.toSorted((a, b) => a - b);
         expect(run(arrivals, true)).toEqual({ responses: batchedResponses(arrivals), verdict: 'passed' });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND as MS } from '../../primitives/clock/micros.ts';
 import type { AwaitedState } from '../../primitives/plan/awaited-state.ts';
@@ -84,9 +84,9 @@ describe('a fault that waits for a state', () => {
     expect(runPlan([pause(node, { state }, at)]).injected).toEqual([expected]);
   });
 
-  it('follows the first occurrence in its window by its delay, or is reported as missed', () => {
+  it('follows the first occurrence in its window by its delay, or is reported as missed', async () => {
     const time = (max: number) => fc.integer({ min: 1, max }).map((ms) => ms * MS + 1);
-    fc.assert(
+    await fc.assert(
       fc.property(time(990), time(300), time(300), (at, within, delay) => {
         const planned = pause('c', { state: 'ping', within, delay }, at);
         const ping = Math.ceil(at / (100 * MS)) * 100 * MS;

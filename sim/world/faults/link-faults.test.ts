@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import type { Fault } from '../../primitives/plan/fault-plan.ts';
@@ -193,9 +193,9 @@ describe('a network fault', () => {
     expect(run.result.counts).toMatchObject({ lost: 50, duplicated: 50 });
   });
 
-  it('does not affect the random draws of other links', () => {
+  it('does not affect the random draws of other links', async () => {
     const jitter: ScriptedRun = { script: chatterScript, network: { latency: [0, 9 * MILLISECOND] } };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 999 }), (seed) => {
         const plain = deliveryTimes(runScripted({ ...jitter, seed }), 'b');
         const cut = runScripted({

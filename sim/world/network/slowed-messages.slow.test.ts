@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import type { Fault } from '../../primitives/plan/fault-plan.ts';
@@ -71,7 +71,7 @@ describe('a FIFO link', () => {
     expect(words.filter(([at]) => at > 301 && at <= 402)).toHaveLength(5);
   });
 
-  it('keeps order and time under any faults', () => {
+  it('keeps order and time under any faults', async () => {
     const faults = fc.array(
       fc.tuple(
         fc.integer({ min: 0, max: 900_000 }),
@@ -92,7 +92,7 @@ describe('a FIFO link', () => {
       ),
       { maxLength: 6 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(faults, fc.integer({ min: 0, max: 99 }), (struck, seed) => {
         const network = { order: 'fifo', latency: [2_000, 40_000] } as const;
         const spec = specOf({ script: chatterScript, recovery: SECOND, network, faults: struck, seed });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
@@ -42,7 +42,7 @@ function firings(orders: readonly Order[]): number[] {
 }
 
 describe('a timer', () => {
-  it('fires once, at its last deadline, however often it is restarted or cleared', () => {
+  it('fires once, at its last deadline, however often it is restarted or cleared', async () => {
     const orders = fc
       .array(
         fc.record({ at: fc.integer({ min: 1, max: 3_000 }), arm: fc.integer({ min: -200, max: 2_000 }) }),
@@ -51,7 +51,7 @@ describe('a timer', () => {
         },
       )
       .map((list) => [...list].sort((a, b) => a.at - b.at));
-    fc.assert(
+    await fc.assert(
       fc.property(orders, (list) => {
         expect(eventsOfKind(obeyed(list), 'timer').map(([at]) => at)).toEqual(firings(list));
       }),
@@ -87,9 +87,9 @@ describe('a timer', () => {
     expect(eventsOfKind(slower, 'timer')).toEqual([[500_001 + 555_556, 'a']]);
   });
 
-  it('with a delay of zero is due immediately on any clock, and never in the past', () => {
+  it('with a delay of zero is due immediately on any clock, and never in the past', async () => {
     const errors = fc.integer({ min: -100_000, max: 100_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(errors, fc.array(fc.integer({ min: 3, max: 9_000 }), { maxLength: 20 }), (ppm, times) => {
         const at = [...new Set(times)].sort((a, b) => a - b);
         const run = obeyed(

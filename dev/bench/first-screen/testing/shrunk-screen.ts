@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { formatFault, formatFired } from '../../../../sim/format/text/fault.ts';
@@ -22,9 +22,9 @@ interface Row {
 }
 
 /** Returns a seeded sample of the known bugs that a scenario finds. */
-export function sampledBugs(scenario: MeasuredScenario, count: number): readonly string[] {
+export async function sampledBugs(scenario: MeasuredScenario, count: number): Promise<readonly string[]> {
   const subsets = fc.subarray<string>([...MEASURED_BUGS[scenario]], { minLength: count, maxLength: count });
-  return fc.sample(subsets, { seed: 1, numRuns: 1 }).flat();
+  return (await fc.sample(subsets, { seed: 1, numRuns: 1 })).flat();
 }
 
 /**
@@ -32,10 +32,7 @@ export function sampledBugs(scenario: MeasuredScenario, count: number): readonly
  * command has at most 40 lines, and that each fault and request of the scenario file has a step of its own or is
  * counted in a group. A history takes the place of the steps for faults and for an operator's actions. Returns the number of those items.
  */
-export function expectWholeScreen(
-  options: readonly string[],
-  { cwd, node } = { cwd: ROOT, node: process.execPath },
-): number {
+export function expectWholeScreen(options: readonly string[], cwd = ROOT): number {
   const out = mkdtempSync(join(tmpdir(), 'lockstep-screen-'));
   onTestFinished(() => rmSync(out, { recursive: true, force: true }));
   const argv = [
@@ -48,7 +45,7 @@ export function expectWholeScreen(
     '--out',
     out,
   ];
-  const { stdout, stderr, status } = spawnSync(node, argv, { cwd, encoding: 'utf8' });
+  const { stdout, stderr, status } = spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' });
   expect(status, stdout + stderr).toBe(1);
   const [, text = '', folder = ''] =
     /^([^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/.exec(stdout) ?? [];

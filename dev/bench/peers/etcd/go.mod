@@ -1,6 +1,6 @@
 module example.com/etcd-load
 
-go 1.26
+go 1.27
 
 // Version 3.7 delivers 15 to 25 % fewer messages per second under these loads, so 3.6 is the harder comparison.
 require go.etcd.io/raft/v3 v3.6.0

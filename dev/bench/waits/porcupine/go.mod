@@ -1,5 +1,5 @@
 module example.com/porcupine-peer
 
-go 1.26
+go 1.27
 
 require github.com/anishathalye/porcupine v1.3.1

@@ -1,7 +1,7 @@
 import { existsSync, truncateSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { AgentProcess } from '../../in-place/testing/agent-process.ts';
@@ -79,7 +79,7 @@ const operation = fc.tuple(
 
 it('shows an experiment the same files as the real file system would, and changes none', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(operation, { minLength: 4, maxLength: 12 }), async (operations) => {
+    fc.property(fc.array(operation, { minLength: 4, maxLength: 12 }), async (operations) => {
       const [diverted, real] = [temporaryProject(TREE), temporaryProject(TREE)];
       const before = stateOfFiles(diverted);
       const expected = await operate({ require: createRequire(import.meta.url) }, real, operations);
@@ -91,7 +91,7 @@ it('shows an experiment the same files as the real file system would, and change
 
 it("shows a sealed process its own changes, and an experiment's only to that experiment", () =>
   fc.assert(
-    fc.asyncProperty(fc.array(operation, { minLength: 6, maxLength: 16 }), async (operations) => {
+    fc.property(fc.array(operation, { minLength: 6, maxLength: 16 }), async (operations) => {
       const [diverted, real] = [temporaryProject(TREE), temporaryProject(TREE)];
       const before = stateOfFiles(diverted);
       const tools = { require: createRequire(import.meta.url) };

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import Module from 'node:module';
 import { Server } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -48,7 +47,6 @@ export class Files {
       if (typeof value === 'function' && /^[a-z]/.test(name))
         patch(binding, name, (_self, args, call) => this.operate(name, args, call));
     this.divertJobs(binding);
-    if (this.agent.seal.isOn && process.versions.node.startsWith('20.')) divertModuleSearch(binding);
     // These have a binding of their own.
     for (const [owner, name] of [
       [fs, 'opendir'],
@@ -97,7 +95,7 @@ export class Files {
   }
 
   /**
-   * Node 26 has classes that do a whole job in one step. `node:fs` has taken two of them from the binding before the
+   * Node has classes that do a whole job in one step. `node:fs` has taken two of them from the binding before the
    * agent starts, so the functions that use those are diverted instead. Any other job is blocked.
    */
   private divertJobs(binding: Record<string, unknown>): void {
@@ -256,14 +254,6 @@ export class Files {
       this.isInside = wasInside;
     }
   }
-}
-
-/** The loader of Node 20 has taken this function from the binding before the agent starts. Replacing it gives a warning. */
-function divertModuleSearch(binding: Record<string, unknown>): void {
-  const emitWarning = Reflect.get(process, 'emitWarning');
-  process.emitWarning = () => undefined;
-  Reflect.set(Module, '_stat', (path: string) => (binding['internalModuleStat'] as AnyFunction)(path));
-  process.emitWarning = emitWarning;
 }
 
 /** Node accepts any object that looks like a URL. */

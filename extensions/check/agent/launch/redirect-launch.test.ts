@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { PortTarget } from '../messages/messages.ts';
 import { findPassword } from './postgres-programs.ts';

@@ -35,7 +35,7 @@ export class Channel<Remote extends Functions<Remote>> {
 
   listen(): void {
     const frames = new FrameReader();
-    this.socket.on('data', (data) => {
+    this.socket.on('data', (data: Buffer) => {
       for (const { header } of frames.take(data)) void this.receive(header);
     });
   }

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FrameReader, encodeFrame } from './frames.ts';
 
-it('reads the same frames wherever the stream is split', () => {
+it('reads the same frames wherever the stream is split', async () => {
   const frame = fc.record({
     header: fc.array(fc.string({ unit: 'grapheme' })),
     body: fc.uint8Array().map((bytes) => Buffer.from(bytes)),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(frame), fc.integer({ min: 1, max: 40 }), (frames, size) => {
       const stream = Buffer.concat(frames.map(({ header, body }) => encodeFrame(header, body)));
       const reader = new FrameReader();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { siblingsOf } from './siblings.ts';
 
@@ -46,10 +46,10 @@ it.each([
   expect(siblings('/board/:id', '/board/a', '', tables)).toEqual(['/board/b']);
 });
 
-it('keeps a body valid, whatever the table holds', () => {
+it('keeps a body valid, whatever the table holds', async () => {
   const key = fc.oneof(fc.nat(3), fc.constantFrom('a', '"', '$&', 'é', '1'), fc.jsonValue());
   const table = fc.oneof(fc.array(fc.record({ id: key })), fc.jsonValue());
-  fc.assert(
+  await fc.assert(
     fc.property(table, key, (guests, guestId) => {
       const body = Buffer.from(JSON.stringify({ guestId })).toString('latin1');
       for (const sibling of siblings('/', '/', body, { guests }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { exactNumber, expandJson, parseExactJson, parsePostgresArray } from './exact-values.ts';
 
@@ -13,8 +13,8 @@ it('keeps the digits that a double would lose', () => {
   });
 });
 
-it('parses what JSON.stringify writes as JSON.parse does', () => {
-  fc.assert(
+it('parses what JSON.stringify writes as JSON.parse does', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => void expect(parseExactJson(text)).toEqual(JSON.parse(text))),
     { seed: 1, numRuns: 200 },
   );
@@ -24,10 +24,10 @@ it('looks inside JSON in strings, and leaves other strings alone', () => {
   expect(expandJson({ a: ['{"b":"[1]"}', '{oops', '7'] })).toEqual({ a: [{ b: [1] }, '{oops', '7'] });
 });
 
-it('parses the arrays that PostgreSQL writes, and never throws', () => {
+it('parses the arrays that PostgreSQL writes, and never throws', async () => {
   const write = (item: string | null): string =>
     item === null ? 'NULL' : /^[a-z\d]+$/.test(item) ? item : `"${item.replace(/["\\]/g, '\\$&')}"`;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.string())), fc.string(), (items, junk) => {
       expect(parsePostgresArray(`{${items.map(write).join(',')}}`)).toEqual(items);
       parsePostgresArray(junk);

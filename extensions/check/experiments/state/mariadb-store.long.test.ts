@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it, onTestFinished } from 'vitest';
 import { mariadb } from '../../../programs/databases/mariadb/mariadb.ts';
 import {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { delay, inVirtualTime } from '../testing/virtual-time.ts';
 import { Budget } from './budget.ts';
@@ -52,7 +52,7 @@ async function offer(
 
 it('gives every route its first race if those fit into 70 percent, and keeps the limit', () =>
   fc.assert(
-    fc.asyncProperty(workLists, fc.nat(300), fc.boolean(), async (all, extra, isTime) => {
+    fc.property(workLists, fc.nat(300), fc.boolean(), async (all, extra, isTime) => {
       const first = all.filter(({ tier }) => tier === 'first');
       const total = (costOf(first) + MAX_COST) / 0.7 + extra;
       const limits = isTime
@@ -67,7 +67,7 @@ it('gives every route its first race if those fit into 70 percent, and keeps the
 
 it('runs no work in the final pass at the expense of more promising work, wherever that comes in the tests', () =>
   fc.assert(
-    fc.asyncProperty(workLists, fc.integer({ min: 1, max: 900 }), async (all, maxExperiments) => {
+    fc.property(workLists, fc.integer({ min: 1, max: 900 }), async (all, maxExperiments) => {
       const [first, final] = await offer(all, { forMs: Infinity, maxExperiments }, 1);
       const left = all.filter((work) => !first.includes(work) && !final.includes(work));
       for (const work of left) expect(final.filter(({ priority }) => priority < work.priority)).toEqual([]);
@@ -78,7 +78,7 @@ it('runs no work in the final pass at the expense of more promising work, wherev
 
 it('allows the same experiments at any speed', () =>
   fc.assert(
-    fc.asyncProperty(workLists, fc.integer({ min: 1, max: 600 }), async (all, maxExperiments) => {
+    fc.property(workLists, fc.integer({ min: 1, max: 600 }), async (all, maxExperiments) => {
       const limits = { forMs: Infinity, maxExperiments };
       expect(await offer(all, limits, 500)).toEqual(await offer(all, limits, 1));
     }),

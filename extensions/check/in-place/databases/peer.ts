@@ -29,7 +29,7 @@ export class Peer {
   /** Creates a peer that reads directly from its socket, without frames. */
   static of(socket: Socket): Peer {
     const peer = new Peer(socket);
-    socket.on('data', (data) => peer.push(data, null));
+    socket.on('data', (data: Buffer) => peer.push(data, null));
     return peer;
   }
 

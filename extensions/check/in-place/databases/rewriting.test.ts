@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   encodeCommand as encodeMongodb,
@@ -21,12 +21,15 @@ const passed: string[] = [];
 const passedOn = (command: string): void => void passed.push(command);
 
 /** Rewrites random sequences of the examples' words. Only a refusal may be thrown. */
-function fuzz(examples: readonly string[], rewrite: (sql: string) => Promise<string>): Promise<void> {
+async function fuzz(
+  examples: readonly string[],
+  rewrite: (sql: string) => Promise<string>,
+): Promise<Promise<void>> {
   const start = fc
     .tuple(fc.constantFrom(...examples), fc.nat(3), fc.nat(12))
     .map(([sql, from, to]) => unmarked(sql).split(' ').slice(from, to));
-  return fc.assert(
-    fc.asyncProperty(fc.array(start, { maxLength: 3 }), async (parts) => {
+  return await fc.assert(
+    fc.property(fc.array(start, { maxLength: 3 }), async (parts) => {
       await rewrite(parts.flat().join(' ')).catch((error: unknown) => expect(error).toBeInstanceOf(Refusal));
     }),
     { seed: 1, numRuns: 500 },
@@ -307,7 +310,7 @@ describe('the statements of MariaDB', () => {
       fc.nat(300).map((length) => ({ type: 252, bytes: withLength(Buffer.alloc(length, 0xff)) })),
     );
     return fc.assert(
-      fc.asyncProperty(fc.array(value, { maxLength: 7 }), async (others) => {
+      fc.property(fc.array(value, { maxLength: 7 }), async (others) => {
         const execute = (name: string): Buffer => {
           const all = [...others, { type: 253, bytes: withLength(Buffer.from(name)) }];
           const nulls = all.reduce((bits, { bytes }, at) => bits | (Number(bytes.length === 0) << at), 0);
@@ -377,7 +380,7 @@ describe('the commands of Redis', () => {
 describe('the commands of MongoDB', () => {
   it('change in their database only', () =>
     fc.assert(
-      fc.asyncProperty(fc.string(), async (text) => {
+      fc.property(fc.string(), async (text) => {
         const command = { insert: 'notes', documents: [{ text, link: { $db: 'shop' } }], $db: 'shop' };
         expect(
           parseMessage(await rewriteMessage(encodeMongodb(command), { copyFor: copyOf, passedOn }))?.body,

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { installClients } from '../../../programs/databases/shared/testing/install-clients.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
@@ -179,7 +179,7 @@ it.each([POSTGRES, MARIADB])(
     const { dialect, statements, unsafe } = subject;
     const scripts = fc.array(stepsOf(dialect, statements), { minLength: 20, maxLength: 20 });
     return fc.assert(
-      fc.asyncProperty(scripts, stepsOf(dialect, unsafe), async (safe, last) => {
+      fc.property(scripts, stepsOf(dialect, unsafe), async (safe, last) => {
         const steps = [...safe, last];
         await subject.reset();
         const before = await subject.dump();

@@ -150,7 +150,7 @@ export class Hub implements WorkspaceContext {
   private accept(socket: Socket): void {
     const reader = new FrameReader();
     let receive: ((frame: Frame) => void) | null = null;
-    socket.on('data', (data) => {
+    socket.on('data', (data: Buffer) => {
       let frames: readonly Frame[] = [];
       try {
         frames = reader.take(data);

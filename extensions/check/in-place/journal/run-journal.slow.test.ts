@@ -2,7 +2,7 @@ import { execSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { TestsLayer } from '../../agent/effects/tests-layer.ts';
@@ -241,7 +241,7 @@ it('loses no content, whatever the steps do, and however each of three runs ends
   );
   const ends = fc.array(fc.constantFrom('true', 'fail', 'kill'), { minLength: 3, maxLength: 3 });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 6 }), ends, async (steps, ends) => {
+    fc.property(fc.array(step, { minLength: 2, maxLength: 6 }), ends, async (steps, ends) => {
       const project = new Project();
       const line = steps.map((words) => words.join(' ').replace(/^(gzip < \S+)/, '$1 >')).join('; ');
       for (const end of ends) {

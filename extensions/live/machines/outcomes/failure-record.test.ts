@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FailureRecord, failuresAt } from './failure-record.ts';
 
-it('a record and its excerpts say the truth about each batch that they cover, and cover none that was skipped', () => {
+it('a record and its excerpts say the truth about each batch that they cover, and cover none that was skipped', async () => {
   const step = fc.record({
     skips: fc.constantFrom(0, 0, 0, 1, 5),
     failed: fc.uniqueArray(fc.nat(900), { maxLength: 3 }),
@@ -21,7 +21,7 @@ it('a record and its excerpts say the truth about each batch that they cover, an
         expect(failuresAt(failures, key) ?? truth[key]).toEqual(truth[key]);
     expect(failuresAt(record, truth.length - 1)).toEqual(truth.at(-1));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 function largeRecord() {

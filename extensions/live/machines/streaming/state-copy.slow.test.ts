@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DamagedStateFile } from '../../storage/state-file-error.ts';
 import { listMachine, numbersBelow } from '../testing/list-machine.ts';
@@ -33,7 +33,7 @@ it('a reopened state copy has exactly the commands up to the position that Raft 
     maxLength: 30,
   });
   await fc.assert(
-    fc.asyncProperty(steps, async (all) => {
+    fc.property(steps, async (all) => {
       let copy = await StateCopy.create(machine, newFolder());
       let model: string[] = [];
       let position = 0;
@@ -209,7 +209,7 @@ it("a state copy refuses to open a file with a changed byte or a truncated end, 
   const paths = (await readdir(copy.folder)).map((name) => join(copy.folder, name));
   expect(paths).toHaveLength(2);
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...paths), fc.nat(), fc.nat(255), async (path, where, bits) => {
+    fc.property(fc.constantFrom(...paths), fc.nat(), fc.nat(255), async (path, where, bits) => {
       const content = await readFile(path);
       const at = where % (await stat(path)).size;
       await writeFile(

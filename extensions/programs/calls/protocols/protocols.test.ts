@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeLogin, encodePacket, encodeQuery } from '../../databases/mariadb/protocol.ts';
 import { encodeMessage, encodeStartupMessage } from '../../databases/postgres/messages.ts';
@@ -49,9 +49,9 @@ const CONVERSATIONS: readonly (readonly [string, () => Protocol, readonly Buffer
 
 it.each(CONVERSATIONS)(
   'finds the operations of %s, and keeps the bytes, however they arrive',
-  (_name, create, parts, texts) => {
+  async (_name, create, parts, texts) => {
     const bytes = Buffer.concat(parts);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 1, max: bytes.length - 1 })), (cuts) => {
         const protocol = create();
         const starts = [0, ...cuts.sort((a, b) => a - b)];
@@ -66,8 +66,8 @@ it.each(CONVERSATIONS)(
 
 it.each([...CONVERSATIONS, ['HTTP', () => new HttpProtocol('api'), [], []] as const])(
   'passes on only a prefix of any bytes as %s',
-  (_name, create, parts) => {
-    fc.assert(
+  async (_name, create, parts) => {
+    await fc.assert(
       fc.property(fc.nat(parts.length), fc.array(fc.uint8Array({ minLength: 1 })), (valid, noise) => {
         const protocol = create();
         const chunks = [...parts.slice(0, valid), ...noise.map((each) => Buffer.from(each))];
@@ -116,9 +116,9 @@ it.each([
   expect(new RedisProtocol('cache').split(Buffer.from(command, 'latin1'))[0]?.operation?.text).toMatch(text);
 });
 
-it('gives each Execute of PostgreSQL its result, whether a Sync or a Flush follows it', () => {
+it('gives each Execute of PostgreSQL its result, whether a Sync or a Flush follows it', async () => {
   const batches = fc.array(fc.record({ flushes: fc.nat(3), failing: fc.nat(5) }));
-  fc.assert(
+  await fc.assert(
     fc.property(batches, (all) => {
       const protocol = new PostgresProtocol();
       protocol.split(encodeStartupMessage({ user: 'app' }));

@@ -113,7 +113,7 @@ it('loses no response after such a poll while a stall waits for its takeover', (
   }).plan;
   const stall = faults.findLast(({ fault }) => fault.kind === 'pause');
   const loss = faults.find(({ after }) => after?.state === 'result after retries');
-  expect(loss.at).toBeGreaterThanOrEqual(stall.at + stall.fault.for);
+  expect(loss.at).toBeGreaterThanOrEqual(stall.at + (stall.fault as { for: number }).for);
 });
 
 it('sends a request that refers to the work into the gap', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { splitTestFlags } from '../../go/compile/go-flags.ts';
 import { createBackend } from '../../../../runner/create-backend.ts';
@@ -55,7 +55,7 @@ describe('the arguments of go test', () => {
     expect(() => requestOf(...line.split(' '))).toThrow(message);
   });
 
-  it('are rewritten or refused, whatever they are', () => {
+  it('are rewritten or refused, whatever they are', async () => {
     const word = fc.oneof(
       fc.string(),
       fc.constantFrom('-run', '-v=', '-args', '--env', '-C', '-constructor'),
@@ -67,7 +67,7 @@ describe('the arguments of go test', () => {
         expect(error).toBeInstanceOf(CommandError);
       }
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('come back from the command that replays a run', () => {
@@ -120,7 +120,7 @@ describe('the test flags in GOFLAGS', () => {
     expect(() => withFlags(flag)).toThrow(CommandError);
   });
 
-  it('are separated from the others, and no flag is lost', () => {
+  it('are separated from the others, and no flag is lost', async () => {
     const flag = fc.oneof(
       fc.stringMatching(/^[-=\w]+$/),
       fc.constantFrom('-v', '-constructor', '"-skip=a b"'),
@@ -130,7 +130,7 @@ describe('the test flags in GOFLAGS', () => {
       const kept = [...forTests.map(({ text }) => text), ...others.split(' ').filter(Boolean)];
       expect(kept.toSorted()).toEqual(flags.toSorted());
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 
@@ -139,6 +139,6 @@ it('says what to install if there is no Go', async () => {
   sandbox.environment = { PATH: sandbox.directory };
 
   expect(await sandbox.run(createBackend(sandbox.host()), 'go', 'test', './...')).toBe(2);
-  expect(sandbox.stderr).toMatch(/no `go` on the PATH\. Install Go 1\.26/);
+  expect(sandbox.stderr).toMatch(/no `go` on the PATH\. Install Go 1\.27/);
   sandbox.remove();
 });

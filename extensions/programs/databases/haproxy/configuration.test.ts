@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { readReferencedFiles, simulatedConfiguration } from './configuration.ts';
@@ -28,9 +28,9 @@ it.each([
   expect(linesOf(`# ${line}`)[0]).toBe('');
 });
 
-it('rewriting a HAProxy configuration keeps the number of its lines, apart from the settings appended at its end', () => {
+it('rewriting a HAProxy configuration keeps the number of its lines, apart from the settings appended at its end', async () => {
   const line = fc.oneof(fc.string(), fc.constantFrom('global', ' daemon', ' maxconn 1', 'defaults'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { minLength: 1 }), (lines) => {
       expect(linesOf(lines.join('\n')).slice(lines.length, lines.length + 2)).toEqual([
         'global',

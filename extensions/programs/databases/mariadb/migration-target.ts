@@ -86,7 +86,7 @@ export class MariadbTarget implements MigrationTarget {
       }
       await rounds.send(connection, encodePacket({ sequence, body: passed }));
     };
-    client.on('data', (data) => {
+    client.on('data', (data: Buffer) => {
       const { packets, rest } = parsePackets(Buffer.concat([unread, data]));
       unread = rest;
       if (stage !== 'greeted' && packets.some(isStatement)) this.statements.start(client);

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CAPABILITY, encodeLogin, withDatabase, withoutPassword } from './protocol.ts';
 
-it('replaces the database of a login, and nothing else', () => {
+it('replaces the database of a login, and nothing else', async () => {
   const head = encodeLogin('', CAPABILITY.withDatabase).subarray(4, 36);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.uint8Array({ maxLength: 32 }), fc.string(), (user, password, database) => {
       const request = (name: string): Buffer =>
         Buffer.concat([
@@ -20,8 +20,8 @@ it('replaces the database of a login, and nothing else', () => {
   );
 });
 
-it('removes the password of a login, and nothing else', () => {
-  fc.assert(
+it('removes the password of a login, and nothing else', async () => {
+  await fc.assert(
     fc.property(
       fc.string(),
       fc.uint8Array({ maxLength: 32 }),
@@ -46,8 +46,8 @@ it('removes the password of a login, and nothing else', () => {
   );
 });
 
-it('rewrites a login packet that consists of arbitrary bytes without throwing', () => {
-  fc.assert(
+it('rewrites a login packet that consists of arbitrary bytes without throwing', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 80, size: 'max' }), (bytes) => {
       expect(withoutPassword(Buffer.from(bytes), false).body.length).toBeLessThanOrEqual(bytes.length + 1);
       expect(withDatabase(Buffer.from(bytes), 'shop').subarray(0, 32)).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { accessOf, formatMongoMessage, commandAction, skipsJournal } from './commands.ts';
 import { MessageReader, bson, encodeCommand, expectsResponse, parseMessage } from './protocol.ts';
@@ -50,9 +50,9 @@ it('reads document sequences, in chunks of any size', () => {
   ]);
 });
 
-it('does not throw on a corrupted message', () => {
+it('does not throw on a corrupted message', async () => {
   const whole = response({ ok: 1, cursor: { firstBatch: [{ id: 1 }] } });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {
       const bytes = Buffer.from(whole).fill(byte, at, at + 1);
       expect(formatMongoMessage(bytes) === null).toBe(parseMessage(bytes) === null);

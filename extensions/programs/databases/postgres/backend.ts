@@ -36,7 +36,7 @@ export class Backend {
     this.log = log;
     this.socket = socket;
     socket.unref();
-    socket.on('data', (data) => {
+    socket.on('data', (data: Buffer) => {
       for (const message of this.reader.take(data).map(withCancelError)) this.receive(message);
       this.wake?.();
     });

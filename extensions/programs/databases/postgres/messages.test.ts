@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MessageReader, encodeMessage, parseStartupPacket, encodeStartupMessage } from './messages.ts';
 import { REQUEST, startupPacket } from './testing/wire-messages.ts';
@@ -8,8 +8,8 @@ const message = fc.record({
   body: fc.uint8Array({ maxLength: 40 }).map((bytes) => Buffer.from(bytes)),
 });
 
-it('parses messages from chunks of any size', () => {
-  fc.assert(
+it('parses messages from chunks of any size', async () => {
+  await fc.assert(
     fc.property(fc.array(message), fc.integer({ min: 1, max: 50 }), (messages, size) => {
       const reader = new MessageReader();
       const found = [];
@@ -24,8 +24,8 @@ it('parses messages from chunks of any size', () => {
   );
 });
 
-it('the message parsers do not loop forever on arbitrary bytes', () => {
-  fc.assert(
+it('the message parsers do not loop forever on arbitrary bytes', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const data = Buffer.from(bytes);
       expect(new MessageReader().take(data).length).toBeLessThanOrEqual(data.length / 5);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { allowsTransaction, prerequisitesOf } from './prerequisites.ts';
 
@@ -57,7 +57,7 @@ it.each([
   expect(allowsTransaction(sql)).toBe(expected);
 });
 
-it('finds the same roles after any comment or string, and accepts arbitrary text', () => {
+it('finds the same roles after any comment or string, and accepts arbitrary text', async () => {
   const piece = fc.constantFrom(
     "'",
     '"',
@@ -74,7 +74,7 @@ it('finds the same roles after any comment or string, and accepts arbitrary text
     'x',
     'do ',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const text = pieces.join('');
       expect(of(text).roles.every((role) => role !== 'public')).toBe(true);

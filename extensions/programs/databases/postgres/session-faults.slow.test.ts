@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../../sim/index.ts';
 import type { DefinedSystem, Fault, SessionPhase } from '../../../../sim/index.ts';
@@ -180,14 +180,14 @@ describe('withAssignments', () => {
     });
   });
 
-  it('gives finite settings for any text', () => {
+  it('gives finite settings for any text', async () => {
     const word = fc.oneof(
       fc.string(),
       fc.constantFrom('tcp_keepalives_idle=', 'TCP_USER_TIMEOUT to ', '9'.repeat(400), '0', 'MIN', 'default'),
     );
     const isFinite = (words: string[]): boolean =>
       Object.values(withAssignments(SYSTEM_KEEP_ALIVE, words.join(''))).every(Number.isFinite);
-    expect(fc.check(fc.property(fc.array(word), isFinite), { seed: 1 }).counterexample).toBeNull();
+    await expect(fc.assert(fc.property(fc.array(word), isFinite), { seed: 1 })).resolves.toBeUndefined();
   });
 });
 

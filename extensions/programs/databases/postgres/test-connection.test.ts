@@ -18,7 +18,7 @@ it.runIf(ON_LINUX)(
       null: wire('D\0\x01\xff\xff\xff\xff', 'ZT'),
     };
     const path = await listenLocally((socket) =>
-      socket.on('data', (data) =>
+      socket.on('data', (data: Buffer) =>
         socket.write(responses[data.toString('utf8', 5, data.readInt32BE(1))] ?? wire('ZT')),
       ),
     );

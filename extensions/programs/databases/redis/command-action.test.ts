@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatExchange, commandAction, formatValue } from './command-action.ts';
 import { CommandTable } from './commands.ts';
@@ -18,9 +18,9 @@ it('formats commands and replies for the trace', () => {
   expect(formatExchange(Buffer.from('-ERR no\r\n'), 'client')).toBe('the error "ERR no"');
 });
 
-it('does not format data of other protocols', () => {
+it('does not format data of other protocols', async () => {
   expect(formatExchange(Buffer.from('GET /orders HTTP/1.1\r\n\r\n'), 'server')).toBeNull();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.constantFrom('client' as const, 'server' as const), (text, to) => {
       expect(formatExchange(Buffer.from(text.replaceAll('\n', ' ')), to)).toBeNull();
     }),

@@ -67,7 +67,7 @@ export class EventLoop {
     listener.unref();
     listener.on('connection', (server) => {
       this.server = server.unref();
-      server.on('data', (data) => this.receive(data));
+      server.on('data', (data: Buffer) => this.receive(data));
       server.on('error', () => {});
       server.on('close', () => this.end());
     });
@@ -206,7 +206,7 @@ export class Connection {
     this.socket = socket;
     this.counter = counter;
     socket.unref();
-    socket.on('data', (data) => {
+    socket.on('data', (data: Buffer) => {
       this.chunks.push(data);
       counter.received(data.length);
     });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { shortenStatements } from './short-statement.ts';
 
@@ -43,7 +43,7 @@ it('divides the available length among several statements', () => {
   expect(short.map((each) => each.slice(0, 14))).toEqual(deletes.map((each) => each.slice(0, 14)));
 });
 
-it('shortens arbitrary text without throwing', () => {
+it('shortens arbitrary text without throwing', async () => {
   const words = fc.constantFrom(
     "'",
     '"',
@@ -57,7 +57,7 @@ it('shortens arbitrary text without throwing', () => {
     ' returning ',
     '1',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(words, { maxLength: 80 }), (parts) => {
       expect(shortenStatements([parts.join('')]).length).toBeLessThanOrEqual(80);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { loadModule, scanSync } from 'libpg-query';
 import { expect, it } from 'vitest';
 import { MARIADB, POSTGRES, SQLITE, stringLiteral, tokenize, valueOf } from './sql-tokens.ts';
@@ -21,7 +21,7 @@ it("finds the same names, strings and semicolons as PostgreSQL's own scanner", a
       return null;
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(TEXT, (sql) => {
       const expected = scanned(sql);
       fc.pre(expected !== null);

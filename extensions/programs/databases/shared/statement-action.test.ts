@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeMessage, encodeStartupMessage } from '../postgres/messages.ts';
 import {
@@ -46,10 +46,10 @@ it('formats client and server messages for the trace', () => {
   expect(formatConversation(encrypt)).toBe('a TLS request');
 });
 
-it('does not format data of other protocols', () => {
+it('does not format data of other protocols', async () => {
   for (const method of ['GET', 'PUT', 'POST', 'PATCH', 'QUERY'])
     expect(formatConversation(Buffer.from(`${method} /orders HTTP/1.1\r\n\r\n`))).toBeNull();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ minLength: 1 }), (text) => {
       expect(formatConversation(Buffer.from(text.replaceAll('\0', ' ')))).toBeNull();
     }),

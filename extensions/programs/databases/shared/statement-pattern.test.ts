@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { matchesPattern, statementPattern } from './statement-pattern.ts';
 
-it('any statement matches its own pattern, which is one printable line', () => {
-  fc.assert(
+it('any statement matches its own pattern, which is one printable line', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary-ascii', size: 'medium' }), (statement) => {
       const pattern = statementPattern(statement);
       expect(pattern).toMatch(/^[ -~]{0,60}$/);
@@ -13,8 +13,8 @@ it('any statement matches its own pattern, which is one printable line', () => {
   );
 });
 
-it('a pattern ignores values, spacing and letter case, but not the table', () => {
-  fc.assert(
+it('a pattern ignores values, spacing and letter case, but not the table', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.uuid(), (number, id) => {
       const statement = `/* ${id} */ UPDATE  items\nSET stock = ${number} WHERE id = '${id}'`;
       expect(matchesPattern(statement, "update items set stock = 1 where id = 'a'")).toBe(true);

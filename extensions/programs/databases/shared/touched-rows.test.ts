@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { touchedBy } from './touched-rows.ts';
 
@@ -74,7 +74,7 @@ it.each([
   expect(touchedBy(spaced).rows).toEqual({ reads, changes });
 });
 
-it('touchedBy does not throw on text that is not SQL', () => {
+it('touchedBy does not throw on text that is not SQL', async () => {
   const words = [
     'select ',
     'from ',
@@ -91,7 +91,7 @@ it('touchedBy does not throw on text that is not SQL', () => {
     '1 ',
   ];
   const text = fc.array(fc.oneof(fc.constantFrom(...words), fc.string()), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (parts) => {
       const { tables, rows } = touchedBy(parts.join(''));
       expect(rows.changes.map((each) => each.split(' where ')[0])).toEqual(tables.changes);

@@ -4,7 +4,7 @@ import type { Connection } from './connection.ts';
 
 /**
  * An incremental backup of a database that stays in use. The copy includes all changes up to its last step.
- * SQLite's own backup functions are missing from its WebAssembly build for some supported versions of Node.
+ * SQLite's own backup functions are missing from its WebAssembly build.
  */
 export class Backup {
   /** Whether the backup file has been written. */

@@ -249,7 +249,7 @@ async function backup(
   }
 }
 
-/** Creates the simulated `node:sqlite` module, which also works in versions of Node that lack it. */
+/** Creates the simulated `node:sqlite` module. */
 export function nodeSqlite(): object {
   const Statement = function StatementSync(): never {
     throw nodeError('Illegal constructor', 'ERR_ILLEGAL_CONSTRUCTOR');

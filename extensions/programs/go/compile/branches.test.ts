@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { branchesOf } from './branches.ts';
 import { withProbes } from './probes.ts';
@@ -53,11 +53,11 @@ func main() {}`;
   ]);
 });
 
-it('only inserts probes, after a brace or a colon, into any text', () => {
+it('only inserts probes, after a brace or a colon, into any text', async () => {
   const words = fc.constantFrom(
     ...'func if case default else struct x { } ( ) [ ] : := " ` // /* */ \n'.split(' '),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(words, { size: 'medium' }), (all) => {
       const source = all.join(' ');
 

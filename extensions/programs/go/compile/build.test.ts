@@ -1,6 +1,6 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
@@ -11,7 +11,7 @@ import { withTag } from './toolchain.ts';
 import { goProgram } from '../go-program.ts';
 
 /** Builds with a mock of `go` that prints these values of `go env`. */
-function buildWith({ version = 'go1.26.3', moduleFile = 'go.mod' }): Promise<unknown> {
+function buildWith({ version = 'go1.27.3', moduleFile = 'go.mod' }): Promise<unknown> {
   const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/root" "$PWD/${moduleFile}" "$PWD/modules"\n`;
   const folder = temporaryProject({ 'bin/go': script });
   chmodSync(join(folder, 'bin/go'), 0o755);
@@ -23,13 +23,13 @@ describe('the build of a Go program refuses', () => {
     const folder = temporaryProject({});
 
     await expect(buildGoPackage(folder, { PATH: folder })).rejects.toThrow(
-      /no `go` on the PATH\. Install Go 1\.26/,
+      /no `go` on the PATH\. Install Go 1\.27/,
     );
   });
 
-  it.runIf(ON_LINUX).each(['go1.25.4', 'go1.28rc1', 'go1.260.0'])('the version %s', async (version) => {
+  it.runIf(ON_LINUX).each(['go1.26.8', 'go1.28rc1', 'go1.270.0'])('the version %s', async (version) => {
     await expect(buildWith({ version })).rejects.toThrow(
-      new RegExp(`needs Go 1\\.26 or 1\\.27, .* this is ${version}\\.`),
+      new RegExp(`needs Go 1\\.27, .* this is ${version}\\.`),
     );
   });
 
@@ -70,7 +70,7 @@ it.each([
   expect(withTag(flags, 'sdk')).toBe(expected);
 });
 
-it('a file for Linux keeps its lines, its code and its language version, and loses its other constraints', () => {
+it('a file for Linux keeps its lines, its code and its language version, and loses its other constraints', async () => {
   const header = fc.constantFrom(
     ['//go:build linux && !android', ''],
     ['//go:build unix && go1.21', '//go:build go1.21'],
@@ -83,7 +83,7 @@ it('a file for Linux keeps its lines, its code and its language version, and los
     const file = (side: number): string => [...lines.map((line) => line[side]), body].join('\n');
     expect(withoutConstraints(file(0))).toBe(file(1));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('a stack trace has the names that the files have on disk', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withJumpCounter } from './jump-counter.ts';
 
@@ -41,7 +41,7 @@ const { Instance, Module } = Reflect.get(globalThis, 'WebAssembly') as {
   Instance: new (module: object) => { exports: { run(rounds: number): number; jumps: { value: bigint } } };
 };
 
-it('counts each pass through a function, whatever its prologue and size, and keeps its result', () => {
+it('counts each pass through a function, whatever its prologue and size, and keeps its result', async () => {
   const shapes = fc.record({ loadsGlobal: fc.boolean(), hasBlock: fc.boolean(), padding: fc.nat(200) });
   const property = fc.property(shapes, fc.integer({ min: 1, max: 1000 }), (shape, rounds) => {
     const { exports } = new Instance(new Module(withJumpCounter(moduleWith(shape))));
@@ -51,5 +51,5 @@ it('counts each pass through a function, whatever its prologue and size, and kee
       jumps: rounds,
     });
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

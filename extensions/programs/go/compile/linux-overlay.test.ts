@@ -45,7 +45,7 @@ async function build(packages: Packages, { workFile = '', errors = null as strin
   vi.spyOn(Toolchain.prototype, 'run').mockImplementation((args, { GOARCH, CGO_ENABLED } = {}) => {
     if (args[0] === 'env')
       return [
-        'go1.26.1',
+        'go1.27.1',
         '/go',
         `${root}/app/go.mod`,
         `${root}/modules`,
@@ -109,7 +109,7 @@ it('shows the compiler the files for Linux, and the patched standard library', a
   });
   expect(rest).toEqual({
     wasm: Buffer.from('abc'),
-    version: 'go1.26.1',
+    version: 'go1.27.1',
     digest: 'ba7816bf8f01cfea',
     packages: new Set(['golang.org/x/sys/unix', 'app']),
     probed: [],
@@ -185,7 +185,7 @@ it('refuses a library, and blames cgo without a fallback only if the build fails
 
 it.runIf(ON_LINUX)('separates the progress of `go` from its errors', async () => {
   const folder = temporaryProject({
-    go: '#!/bin/sh\nprintf "go1.26\\n/go\\ngo.mod\\n/modules\\n"; printf "$4" >&2; [ "$1" = env ] || exit $3',
+    go: '#!/bin/sh\nprintf "go1.27\\n/go\\ngo.mod\\n/modules\\n"; printf "$4" >&2; [ "$1" = env ] || exit $3',
   });
   chmodSync(join(folder, 'go'), 0o755);
   const go = new Toolchain(folder, { PATH: folder });

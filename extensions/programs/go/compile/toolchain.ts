@@ -9,11 +9,11 @@ import { inCacheFolder } from './cache-folder.ts';
 import { splitTestFlags } from './go-flags.ts';
 import type { GoFlag } from './go-flags.ts';
 
-/** The releases of Go whose standard library the overlay fits, with any patch version. */
-const RELEASES = ['1.26', '1.27'];
+/** The release of Go whose standard library the overlay fits, with any patch version. */
+const RELEASE = '1.27';
 
-/** The supported releases, as messages name them. */
-export const SUPPORTED_GO = `Go ${RELEASES.join(' or ')}`;
+/** The supported release, as messages name it. */
+export const SUPPORTED_GO = `Go ${RELEASE}`;
 
 const INSTALL_HINT = `Install ${SUPPORTED_GO} from https://go.dev/dl/, and put it on the PATH.`;
 
@@ -61,7 +61,7 @@ export class Toolchain {
     this.moduleCache = moduleCache;
     const [exact = '', release = ''] = /^go(\d+\.\d+)[.\w]*/.exec(version) ?? [];
     this.version = exact;
-    if (!RELEASES.includes(release))
+    if (release !== RELEASE)
       throw this.error(
         `Lockstep needs ${SUPPORTED_GO}, because it patches the standard library, and this is ` +
           `${version || 'an unknown version'}. ${INSTALL_HINT}`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { describeGoroutines, formatGoroutines, parseGoroutines } from './goroutines.ts';
 
@@ -88,10 +88,10 @@ it('formats the whole stack of a goroutine, with its creator and the holder of i
   ]);
 });
 
-it('finds the same goroutines whatever follows the list', () => {
+it('finds the same goroutines whatever follows the list', async () => {
   const listing = goroutine(1, 1, 'chan send', ['main.release', 'app/main.go:8']);
   const property = fc.property(fc.string({ unit: 'binary-ascii' }), (text) => {
     expect(describe(listing, '\n', text)).toEqual(describe(listing));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

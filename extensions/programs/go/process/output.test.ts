@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { GoOutput, GoPanic } from './output.ts';
 import type { OutputStream } from './output.ts';
@@ -18,7 +18,7 @@ function outputOf(writes: readonly (readonly [OutputStream, string | Uint8Array]
 }
 
 describe('the output of a Go program', () => {
-  it('has the same lines however the writes split it', () => {
+  it('has the same lines however the writes split it', async () => {
     const lines = fc.array(fc.oneof(fc.string({ unit: 'grapheme' }), fc.json()));
     const property = fc.property(lines, fc.nat(), (expected, position) => {
       const bytes = Buffer.from(expected.map((line) => `${line}\n`).join(''));
@@ -27,7 +27,7 @@ describe('the output of a Go program', () => {
 
       expect(outputOf(parts.map((part) => ['stdout', part])).logged).toEqual(expected);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('merges the JSON objects of standard output, and nothing else', () => {
@@ -93,10 +93,10 @@ describe('a panic', () => {
     ]);
   });
 
-  it('keeps any text as its stack', () => {
+  it('keeps any text as its stack', async () => {
     const property = fc.property(fc.array(fc.string()), (lines) => {
       expect(new GoPanic(['panic: x', ...lines]).stack).toBe(['panic: x', ...lines].join('\n').trimEnd());
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });

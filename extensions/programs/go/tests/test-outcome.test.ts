@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { placeOf } from '../process/goroutines.ts';
@@ -101,12 +101,12 @@ it.each([
   });
 });
 
-it('passes no test with any output and an exit code other than 0', () => {
+it('passes no test with any output and an exit code other than 0', async () => {
   const line = fc.oneof(fc.string(), fc.constantFrom(RUN, ended('PASS'), ended('SKIP'), '    a.go:1: x'));
   const property = fc.property(fc.array(line), fc.array(fc.nat(12)), (output, failedAt) => {
     expect(outcomeWith({ output, failedAt, exitCode: 1 }).kind).toBe('failed');
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it("leaves the usual waits out of a hang, apart from the test's own goroutine and those that may block it", () => {

@@ -87,7 +87,7 @@ const DEPENDS_ON_HOST =
 
 const lacked = new Map<string, readonly Place[]>();
 
-/** The members that only other versions of Node have. A module that Node lacks altogether, such as `sqlite`, stays whole. */
+/** The members that only other versions of Node have. */
 function lackedBy(root: string): readonly Place[] {
   let places = lacked.get(root);
   if (places === undefined) {

@@ -8,13 +8,12 @@ export const NORMALISATIONS: Readonly<Record<string, string>> = {
   randomness:
     'Random numbers, UUIDs, new keys, and the random parts of signatures and encryption follow from the seed.',
   'language and time zone': "They are `en-US` and UTC, unless the program's environment sets others.",
-  streams: 'The default `highWaterMark` is 16 KiB, and `Blob.stream` yields its chunks in the same way.',
+  '`Blob.stream`': 'It yields one chunk.',
   '`fetch`': 'Its default headers and its keep-alive timeout do not depend on the version.',
   '`node:http2`': 'Its frames and default settings do not depend on the version.',
-  '`node:sqlite`': 'It exists in Node 20 too, and always has the same version of SQLite.',
+  '`node:sqlite`': 'It always has the same version of SQLite.',
   TypeScript:
-    "It runs in every version, with enums and decorators, so `process.features.typescript` is `transform`. Only `node app.ts` follows Node's own type stripping, where Node has it.",
+    "It runs with enums and decorators, so `process.features.typescript` is `transform`. Only `node app.ts` follows Node's own type stripping.",
   'stack traces': "They have only the program's own frames, with paths on the simulated machine.",
-  warnings:
-    'Experimental features give no warning, and neither do most deprecations that came after Node 22.',
+  warnings: 'Experimental features give no warning, and neither do most recent deprecations.',
 };

@@ -18,7 +18,7 @@ export interface Member {
 /** The members that every function has. */
 const STRUCTURAL = new Set(['arguments', 'caller', 'length', 'name', 'prototype']);
 
-/** The symbols through which syntax calls a method. Before Node 24, those of `using` are Node's own. */
+/** The symbols through which syntax calls a method. */
 const PROTOCOLS = new Map<symbol, string>([
   [Symbol.iterator, '[Symbol.iterator]'],
   [Symbol.asyncIterator, '[Symbol.asyncIterator]'],

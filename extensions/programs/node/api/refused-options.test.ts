@@ -5,9 +5,8 @@ import { loadCode } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';
 import { runToEnd } from '../../runtime/settle.ts';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { logsOf } from '../../testing/logs-of.ts';
-import { REFUSED_OPTIONS } from './refused-options.ts';
+import type { REFUSED_OPTIONS } from './refused-options.ts';
 
 /** What a run reports as used but not simulated. */
 async function reportedFor(code: string) {
@@ -46,12 +45,7 @@ const USES: Record<keyof typeof REFUSED_OPTIONS, readonly [option: string, code:
   tls: ['sigalgs', "require('tls').createSecureContext({ sigalgs: 'ECDSA+SHA256' })"],
 };
 
-const KNOWN = Object.entries(USES).filter(
-  ([api, [option]]) =>
-    NODE_VERSION >= (REFUSED_OPTIONS as Record<string, Record<string, { since: number }>>)[api][option].since,
-);
-
-it.each(KNOWN)(
+it.each(Object.entries(USES))(
   'refuses an option of %s, even if the program catches the error',
   async (api, [option, code]) => {
     await expect(logsOfApp(`try { ${code} } catch {}`)).rejects.toThrow(`the option ${option} of ${api}`);

@@ -1,19 +1,14 @@
-import { NODE_VERSION } from '../process/version.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 
-/** An option that is not simulated. */
-interface RefusedOption {
-  /** The first supported version of Node that knows it. */
-  readonly since: number;
-  /** Whether a value can change what the program does. By default, each one can. */
-  readonly matters?: (value: unknown) => boolean;
-}
+/** Whether a value of an option that is not simulated can change what the program does. */
+type Matters = (value: unknown) => boolean;
+
+const always: Matters = () => true;
 
 /** A limit on what a peer may do. Only a value below Node's default can reject more than the simulation does. */
-const limit = (usual: number, since = 20): RefusedOption => ({
-  since,
-  matters: (value) => Number(value) < usual,
-});
+function limit(usual: number): Matters {
+  return (value) => Number(value) < usual;
+}
 
 const namesProxy = (variables: unknown): boolean =>
   ['http_proxy', 'HTTP_PROXY', 'https_proxy', 'HTTPS_PROXY'].some((name) =>
@@ -25,29 +20,29 @@ const namesProxy = (variables: unknown): boolean =>
  * diagnostics or the use of memory are left out, as are those without an effect on Linux, such as `windowsHide`.
  */
 export const REFUSED_OPTIONS = {
-  'dns.Resolver': { maxTimeout: { since: 22 } },
+  'dns.Resolver': { maxTimeout: always },
   'fs.watch': {
-    ignore: { since: 24 },
-    maxQueue: limit(2048, 24),
-    overflow: { since: 24, matters: (value) => value !== 'ignore' },
+    ignore: always,
+    maxQueue: limit(2048),
+    overflow: (value) => value !== 'ignore',
   },
-  'http.Agent': { proxyEnv: { since: 22, matters: namesProxy } },
+  'http.Agent': { proxyEnv: namesProxy },
   http2: {
-    Http1IncomingMessage: { since: 20 },
-    Http1ServerResponse: { since: 20 },
-    http1Options: { since: 24 },
-    maxOriginSetSize: limit(128, 22),
+    Http1IncomingMessage: always,
+    Http1ServerResponse: always,
+    http1Options: always,
+    maxOriginSetSize: limit(128),
     maxOutstandingPings: limit(10),
     maxSessionInvalidFrames: limit(1000),
     maxSessionRejectedStreams: limit(100),
     maxSettings: limit(32),
-    remoteCustomSettings: { since: 20 },
+    remoteCustomSettings: always,
   },
-  'net.Socket': { fd: { since: 20 } },
-  'perf_hooks.monitorEventLoopDelay': { samplePerIteration: { since: 24 } },
-  'sqlite.DatabaseSync': { limits: { since: 24 } },
-  tls: { allowPartialTrustChain: { since: 20 }, sigalgs: { since: 20 } },
-} as const satisfies Record<string, Record<string, RefusedOption>>;
+  'net.Socket': { fd: always },
+  'perf_hooks.monitorEventLoopDelay': { samplePerIteration: always },
+  'sqlite.DatabaseSync': { limits: always },
+  tls: { allowPartialTrustChain: always, sigalgs: always },
+} as const satisfies Record<string, Record<string, Matters>>;
 
 /** The values with which an option asks for nothing. */
 const NEUTRAL: readonly unknown[] = [undefined, null, false, ''];
@@ -55,12 +50,11 @@ const NEUTRAL: readonly unknown[] = [undefined, null, false, ''];
 /** Ends the run if `given` has an option that the simulation lacks, with a value that matters. */
 export function refuseOptions(api: keyof typeof REFUSED_OPTIONS, given: unknown): void {
   if (typeof given !== 'object' || given === null) return;
-  const options: Readonly<Record<string, RefusedOption>> = REFUSED_OPTIONS[api];
+  const options: Readonly<Record<string, Matters>> = REFUSED_OPTIONS[api];
   for (const name in options) {
     const value: unknown = Reflect.get(given, name);
     if (NEUTRAL.includes(value)) continue;
-    const { since, matters } = options[name] as RefusedOption;
-    if (NODE_VERSION >= since && matters?.(value) !== false)
+    if ((options[name] as Matters)(value))
       unsupported(`the option ${name} of ${api}`, 'Leave it out in the simulation.', refuseOptions);
   }
 }

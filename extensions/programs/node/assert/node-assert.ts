@@ -1,6 +1,5 @@
 import real from 'node:assert';
 import { sync } from '../fs/sync.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Callee = (...given: unknown[]) => void;
 
@@ -46,11 +45,8 @@ function callOf(callee: Callee): string | null {
     // For a method call, the column points at the method name.
     const before = /[\w$.\]['"]*$/.exec((lines[0] ?? '').slice(0, Number(column) - 1))?.[0] ?? '';
     const start = Number(column) - 1 - before.length;
-    const [first, ...others] = (callAt(lines.join('\n'), start) ?? '').split('\n');
-    // Since Node 22, the message has only the line on which the call begins.
-    if (NODE_VERSION >= 22) return first || null;
-    const indent = new RegExp(`^[ \\t]{0,${start}}`);
-    return first ? [first, ...others.map((each) => `  ${each.replace(indent, '')}`)].join('\n') : null;
+    // The message has only the line on which the call begins.
+    return callAt(lines.join('\n'), start)?.split('\n')[0] || null;
   } catch {
     return null;
   }

@@ -15,11 +15,7 @@ it.each([
     ['out', 'error', 'end', 'end', 'exit'],
   ],
   ['worker.terminate().then(log)', ['0', 'exit']],
-  // From version 25 on, Node ignores the callback.
-  [
-    "process.env.NODE_NO_WARNINGS = 1; worker.on('online', () => worker.terminate(log))",
-    Number.parseInt(process.versions.node) >= 25 ? ['exit'] : ['null 1', 'exit'],
-  ],
+  ["worker.on('online', () => worker.terminate(log))", ['exit']],
 ])('runs a worker as long as something keeps its parent alive: %s', async (code, lines) => {
   const logs = await logsOfCode(`
     const { Worker } = require('worker_threads');

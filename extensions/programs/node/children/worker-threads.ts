@@ -19,7 +19,6 @@ import { ProgramLocal } from '../../runtime/program-local.ts';
 import { locks, shareLocks } from './locks.ts';
 import { postMessageToThread, registerThread } from './thread-messages.ts';
 import { refuseNodeOptions } from './node-options.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The values that `node:worker_threads` exposes inside a worker thread. */
 interface Thread {
@@ -269,16 +268,8 @@ export class Worker extends EventEmitter {
     if (!this.#hasEnded) this.#port.postMessage(...given);
   }
 
-  terminate(done?: unknown): Promise<unknown> {
+  terminate(): Promise<unknown> {
     this.ref();
-    if (typeof done === 'function' && NODE_VERSION < 25) {
-      program().process.emitWarning(
-        'Passing a callback to worker.terminate() is deprecated. It returns a Promise instead.',
-        'DeprecationWarning',
-        'DEP0132',
-      );
-      if (!this.#hasEnded) this.once('exit', (code) => (done as (...given: unknown[]) => void)(null, code));
-    }
     if (this.#hasEnded) return Promise.resolve();
     // A worker that is terminated before it is online exits with code 0.
     this.#thread.termination.stop(this.#isOnline ? TERMINATED : 0);

@@ -189,12 +189,6 @@ export const simulatedCrypto = {
       ),
     ]),
   ),
-  // Old versions have these as non-enumerable properties.
-  ...Object.fromEntries(
-    ['createCipher', 'createDecipher']
-      .filter((name) => name in crypto)
-      .map((name) => [name, Reflect.get(crypto, name) as unknown]),
-  ),
   encapsulate: unsupportedFunction('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
   ...seededClassExports('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
   ...seededClassExports(

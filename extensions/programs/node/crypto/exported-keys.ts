@@ -43,7 +43,7 @@ export function exportPrivateKey(key: KeyObject, encoding: Encoding): Buffer | s
 
 function encrypt(plain: Buffer | string, cipher: string, key: Buffer, iv: Buffer): Buffer {
   const encryptor = crypto.createCipheriv(cipher, key, iv);
-  return Buffer.concat([encryptor.update(plain as Buffer), encryptor.final()]);
+  return Buffer.concat([encryptor.update(plain), encryptor.final()]);
 }
 
 /**

@@ -1,5 +1,5 @@
 import crypto from 'node:crypto';
-import type { BinaryToTextEncoding, DiffieHellman, ECDH } from 'node:crypto';
+import type { DiffieHellman, ECDH } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
 import { orderOf } from './curves.ts';
 import { bitLength, bigIntToBytes, bytesToBigInt, randomBelow, randomPrime } from './numbers.ts';
@@ -48,7 +48,7 @@ export function getDiffieHellman(name: string): DiffieHellman {
 }
 
 function withSeededKeys(exchange: DiffieHellman): DiffieHellman {
-  const real = exchange.generateKeys.bind(exchange) as (encoding?: BinaryToTextEncoding) => Buffer | string;
+  const real = exchange.generateKeys.bind(exchange) as (encoding?: BufferEncoding) => Buffer | string;
   const setPrivateKey = exchange.setPrivateKey.bind(exchange);
   let hasKey = false;
   return Object.defineProperties(exchange, {
@@ -61,7 +61,7 @@ function withSeededKeys(exchange: DiffieHellman): DiffieHellman {
       },
     },
     generateKeys: {
-      value(encoding?: BinaryToTextEncoding) {
+      value(encoding?: BufferEncoding) {
         // Once a private key is set, `generateKeys` is deterministic.
         const prime = exchange.getPrime();
         if (!hasKey)

@@ -48,7 +48,7 @@ const viewOf = <D>(data: D | ArrayBuffer): D | Buffer =>
   data instanceof ArrayBuffer ? Buffer.from(data) : data;
 
 function signSync(algorithm: string | null | undefined, data: Data, given: KeyInput): Buffer {
-  const nativeSignature = crypto.sign(algorithm, data, given);
+  const nativeSignature = crypto.sign(algorithm, data, given as crypto.KeyLike);
   const hash = normalizeHashName(algorithm ?? DEFAULT_HASH);
   return makeReproducible(nativeSignature, given, hash, () =>
     crypto.createHash(hash).update(viewOf(data)).digest(),
@@ -94,7 +94,7 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
 /** Implements `crypto.publicEncrypt` with seeded padding. */
 export function publicEncrypt(given: never, data: Data | string): Buffer {
   // Node validates the arguments.
-  crypto.publicEncrypt(given, data as Data);
+  crypto.publicEncrypt(given, data);
   const found = toKeyObject(given, crypto.createPublicKey);
   const key = found.type === 'private' ? crypto.createPublicKey(found) : found;
   const options = optionsIn(given) as EncryptionOptions & { encoding?: BufferEncoding };

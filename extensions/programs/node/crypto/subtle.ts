@@ -60,7 +60,7 @@ function serializeCalls<W extends Work>(work: W): W {
 const hashOf = ({ hash = 'SHA-256' }: Algorithm): string =>
   (typeof hash === 'string' ? hash : hash.name).replace('-', '').toLowerCase();
 
-const bytesOf = (data: webcrypto.BufferSource): Buffer =>
+const bytesOf = (data: NodeJS.BufferSource): Buffer =>
   ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data);
 
 const bufferOf = (data: Uint8Array): ArrayBuffer => new Uint8Array(data).buffer;
@@ -128,7 +128,13 @@ async function generateKey(
   if (!('privateKey' in example)) {
     const { symmetricKeySize = 0 } = crypto.KeyObject.from(example);
     const key = seededBytes(symmetricKeySize);
-    return real.importKey(SECRET_FORMAT as 'raw', key, example.algorithm, isExtractable, usages);
+    return real.importKey(
+      SECRET_FORMAT as 'raw',
+      new Uint8Array(key),
+      example.algorithm,
+      isExtractable,
+      usages,
+    );
   }
   const found = example.privateKey.algorithm as Algorithm;
   const { type, options } = keyPairArguments(found, modulusLength);
@@ -138,7 +144,8 @@ async function generateKey(
     key: Buffer,
     extractable: boolean,
     isUsage: (usage: string) => boolean,
-  ): Promise<CryptoKey> => real.importKey(format, key, found, extractable, usages.filter(isUsage));
+  ): Promise<CryptoKey> =>
+    real.importKey(format, new Uint8Array(key), found, extractable, usages.filter(isUsage));
   return {
     publicKey: await importAs('spki', publicKey.export({ type: 'spki', format: 'der' }), true, (usage) =>
       PUBLIC_KEY_USAGES.includes(usage),

@@ -72,7 +72,7 @@ export function asyncHooksModule(): object {
 
   const createHook = (given: Given): AsyncHook => {
     // Node validates the callbacks.
-    hooks.createHook(given);
+    hooks.createHook(given as object);
     const { init, before, after, destroy, promiseResolve } = given;
     const types = new Map<number, string>();
     const wrapHook =

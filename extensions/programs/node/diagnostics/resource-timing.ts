@@ -10,7 +10,6 @@ import {
 } from './performance-entries.ts';
 import type { EntryFields } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** Default size of the resource timing buffer. */
 const DEFAULT_BUFFER_SIZE = 250;
@@ -83,7 +82,7 @@ export class PerformanceResourceTiming extends PerformanceEntry {
       encodedBodySize: this.#bytes,
       decodedBodySize: this.#bytes,
       ...NEWER_FIELDS,
-      ...(NODE_VERSION >= 22 && { responseStatus: this.#status }),
+      responseStatus: this.#status,
     };
   }
 }

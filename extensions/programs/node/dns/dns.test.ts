@@ -39,15 +39,9 @@ it('looks up the names of nodes in the requested family', () =>
     ]);
   }));
 
-it('treats an empty name as the running Node does, which refuses it from version 25 on', () =>
-  withDns(async ({ promises }) => {
-    if (Number.parseInt(process.versions.node) >= 25) {
-      expect(() => lookup('', () => undefined)).toThrow('non-empty');
-      return;
-    }
-    expect(await resultOf(lookup, '')).toEqual([null, null, 4]);
-    expect(await resultOf(lookup, null, { all: true })).toEqual([null, []]);
-    expect(await promises.lookup('')).toEqual({ address: null, family: 4 });
+it('refuses an empty name', () =>
+  withDns(() => {
+    expect(() => lookup('', () => undefined)).toThrow('non-empty');
   }));
 
 it('names the node and the service of an address, if there are any', () =>

@@ -3,7 +3,6 @@ import { isIP } from 'node:net';
 import { promisify } from 'node:util';
 import { program } from '../../runtime/current.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
-import { warnOnce } from '../internal/deprecation.ts';
 import { addressesOf, NameServer, serviceOf } from './name-server.ts';
 import type { Address } from './name-server.ts';
 import { emitEntry } from '../diagnostics/performance-entries.ts';
@@ -12,7 +11,6 @@ import { timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { settingOf } from '../internal/settings.ts';
 import { bindToContext, captureContext } from '../timers/timers.ts';
 import { refuseOptions } from '../api/refused-options.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
@@ -24,14 +22,8 @@ type Done = (error: Error | null, ...found: unknown[]) => void;
 const PLACEHOLDER_ADDRESS = '127.0.0.1';
 
 function placeholderHost(host: unknown): unknown {
-  // Node 25 rejects an empty name.
-  if (!host && NODE_VERSION >= 25) return host;
-  if (!host)
-    warnOnce(
-      `The provided hostname "${String(host)}" is not a valid hostname, and is supported in the dns module solely for compatibility.`,
-      'DEP0118',
-    );
-  return !host || typeof host === 'string' ? PLACEHOLDER_ADDRESS : host;
+  // Node rejects an empty name.
+  return typeof host === 'string' && host !== '' ? PLACEHOLDER_ADDRESS : host;
 }
 
 /**

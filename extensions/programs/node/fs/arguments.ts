@@ -10,7 +10,6 @@ import {
   invalidValue,
   outOfRange,
 } from '../internal/argument-errors.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The options of many `fs` functions. */
 export interface FileOptions {
@@ -212,8 +211,7 @@ export function partToFill(buffer: unknown, given: readonly unknown[]): BufferRa
   expectInteger('offset', offset, 0);
   const count = named.length ?? (isNamed ? buffer.byteLength - offset : 0);
   const size = Number(count) | 0;
-  // Before Node 24, the position of an empty read is not validated.
-  const start = size === 0 && NODE_VERSION < 24 ? null : positionToRead(named.position, size);
+  const start = positionToRead(named.position, size);
   if (size !== 0 && buffer.byteLength === 0)
     throw invalidValue('buffer', buffer, 'is empty and cannot be written');
   if (size < 0) throw outOfRange('length', '>= 0', size);
@@ -231,9 +229,9 @@ function positionToRead(given: unknown, size: number): number | null {
   if (given === null || given === undefined) return null;
   if (typeof given !== 'number' && typeof given !== 'bigint')
     throw invalidType('position', 'of type bigint or integer', given);
-  const [min, max] = NODE_VERSION >= 22 ? [-1n, MAX_BIGINT - BigInt(size)] : [-MAX_BIGINT - 1n, MAX_BIGINT];
+  const max = MAX_BIGINT - BigInt(size);
   if (typeof given === 'number') expectInteger('position', given, -1);
-  else if (given < min || given > max) throw outOfRange('position', `>= ${min} && <= ${max}`, given);
+  else if (given < -1n || given > max) throw outOfRange('position', `>= -1 && <= ${max}`, given);
   return given < 0 ? null : Number(given);
 }
 

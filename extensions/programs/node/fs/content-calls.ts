@@ -2,7 +2,6 @@ import { fsConstants } from '../../os/linux/constants.ts';
 import type { SyncScope } from '../../os/disk/journal.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBoolean, expectInteger, invalidType } from '../internal/argument-errors.ts';
-import { TRUNCATE_WARNING, warnOnce } from '../internal/deprecation.ts';
 import {
   accessModeOf,
   bytesOf,
@@ -24,7 +23,6 @@ import { changeMode } from './metadata-calls.ts';
 import { writeEagerlyIfLogged, isStdoutOrStderr, writeToLog } from './standard-streams.ts';
 import { asCall, callNow, nextChunk } from './system-call.ts';
 import type { Action } from './system-call.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { unsupportedError } from '../unsupported/unsupported.ts';
 
 const MAX_BYTES = 2 ** 31 - 1;
@@ -158,10 +156,6 @@ export const contentCalls = withDiskUses({
     };
   },
   truncate: (path: unknown, size: unknown = 0): Action<void> => {
-    if (typeof path === 'number' && NODE_VERSION < 24) {
-      warnOnce(TRUNCATE_WARNING, 'DEP0081');
-      return contentCalls.ftruncate(path, size);
-    }
     const at = pathOf(path);
     return () =>
       withOpenFile(at, flagsOf('r+'), (descriptor) => {

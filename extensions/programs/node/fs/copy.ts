@@ -5,13 +5,12 @@ import type { Inode } from '../../os/disk/volume.ts';
 import { withCode, expectBoolean, expectFunction, expectObject } from '../internal/argument-errors.ts';
 import { accessModeOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
-import { findOrNull, isFolderAt } from './lookup.ts';
+import { findOrNull } from './lookup.ts';
 import { changeMode, changeTimes } from './metadata-calls.ts';
 import { compoundError } from './compound-error.ts';
 import { markAsChange } from './disk-uses.ts';
 import { callAsync } from './async-calls.ts';
 import { callNow } from './system-call.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 const DEFAULT_OPTIONS = {
   dereference: false,
@@ -26,8 +25,6 @@ type Filter = (from: string, to: string) => unknown;
 type Options = typeof DEFAULT_OPTIONS & {
   readonly filter?: Filter;
   readonly mode?: unknown;
-  /** Whether this is `cpSync` of Node 22 to 25, whose native code treats links differently. */
-  readonly isNative?: boolean;
 };
 
 function copyOptionsOf(given: unknown): Options {
@@ -113,10 +110,6 @@ function* copyEntries(
   const source = files.find(call, from, last);
   const existing = findOrNull(call, to, last);
   expectCopyable(from, source, to, existing);
-  if (options.isNative === true && source.kind === 'link' && existing !== null && isFolderAt(from)) {
-    const folder = files.find('stat', from);
-    if (folder !== findOrNull('stat', to, 'target')) expectCopyable(from, folder, to, existing);
-  }
   calls.mkdir(dirname(to), { recursive: true })();
   if (source.kind === 'link') copyLink(from, to, existing, options);
   else if (source.kind === 'file') copyFile(from, source, to, existing, options);
@@ -124,9 +117,7 @@ function* copyEntries(
     if (!options.recursive)
       throw copyError('ERR_FS_EISDIR', 'EISDIR', from, `${from} is a directory (not copied)`);
     if (existing === null) files.makeFolder(to, 0o777);
-    const keepsLinks = options.isNative === true && options.filter === undefined;
-    const inner = keepsLinks ? { ...options, dereference: false } : options;
-    for (const [name] of files.entriesOf(from)) yield* copyEntries(join(from, name), join(to, name), inner);
+    for (const [name] of files.entriesOf(from)) yield* copyEntries(join(from, name), join(to, name), options);
     if (existing === null) changeMode(to, files.find('chmod', to), source.mode);
   }
 }
@@ -179,18 +170,15 @@ export function expectCopy(...given: Given): void {
   prepareCopy(given);
 }
 
-function prepareCopy(
-  [source, target, given]: Given,
-  isNative = false,
-): readonly [ReturnType<typeof copyEntries>, Filter] {
+function prepareCopy([source, target, given]: Given): readonly [ReturnType<typeof copyEntries>, Filter] {
   const options = copyOptionsOf(given);
   const [from, to] = [pathOf(source, 'src'), pathOf(target, 'dest')];
-  return [copyEntries(from, to, { ...options, isNative }), options.filter ?? ((): boolean => true)];
+  return [copyEntries(from, to, options), options.filter ?? ((): boolean => true)];
 }
 
 /** Implements `fs.cpSync`. */
 export function copySync(...given: Given): void {
-  const [copy, filter] = prepareCopy(given, NODE_VERSION >= 22 && NODE_VERSION < 26);
+  const [copy, filter] = prepareCopy(given);
   for (let step = copy.next(); step.done !== true;) {
     const isWanted = filter(...step.value);
     if (isWanted instanceof Promise)

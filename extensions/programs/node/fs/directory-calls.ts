@@ -3,9 +3,7 @@ import { inspect } from 'node:util';
 import { systemError } from '../../os/disk/system-error.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 import { program } from '../../runtime/current.ts';
-import { withCode, expectBoolean, invalidValue } from '../internal/argument-errors.ts';
-import { RMDIR_WARNING, warnOnce } from '../internal/deprecation.ts';
-import { NODE_VERSION } from '../process/version.ts';
+import { expectBoolean, invalidValue } from '../internal/argument-errors.ts';
 import { encodeName, modeOf, optionsOf, pathOf, removalOptionsOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
@@ -55,21 +53,16 @@ const LINK_TYPES: readonly unknown[] = ['dir', 'file', 'junction', null, undefin
 
 /** Validates the `type` argument of `symlink`. It matters only on Windows, but Node validates it everywhere. */
 function expectLinkType(type: unknown): void {
-  if (LINK_TYPES.includes(type)) return;
-  if (NODE_VERSION >= 24)
+  if (!LINK_TYPES.includes(type))
     throw invalidValue('type', type, `must be one of: ${LINK_TYPES.map((each) => inspect(each)).join(', ')}`);
-  if (typeof type !== 'string') return;
-  const message = `Symlink type must be one of "dir", "file", or "junction". Received "${type}"`;
-  throw withCode(new Error(message), 'ERR_FS_INVALID_SYMLINK_TYPE');
 }
 
 /** An option of `readdir` that `opendir` sets, because it never follows symlinks. */
 export const KEEPS_LINKS = Symbol('keepsLinks');
 
-/** Whether a recursive `readdir` descends into an entry. Node 20 follows symlinks only without `withFileTypes`. */
+/** Whether a recursive `readdir` descends into an entry. */
 function shouldDescend(path: string, { kind }: Inode, options: FileOptions): boolean {
-  const followsLinks = !(KEEPS_LINKS in options) && (!options.withFileTypes || NODE_VERSION >= 22);
-  return kind === 'folder' || (kind === 'link' && followsLinks && isFolderAt(path));
+  return kind === 'folder' || (kind === 'link' && !(KEEPS_LINKS in options) && isFolderAt(path));
 }
 
 /** The `fs` functions that list, resolve, create and remove the entries of directories. See `calls.ts`. */
@@ -163,16 +156,11 @@ export const directoryCalls = withDiskUses({
   },
   rmdir: (path: unknown, given?: unknown): Action<void> => {
     const target = pathOf(path);
-    const { recursive: removed } = Object(given) as FileOptions;
-    if (NODE_VERSION >= 25 && removed !== undefined)
-      throw invalidValue('options.recursive', removed, 'is no longer supported');
-    const { recursive } = removalOptionsOf(given);
-    if (recursive) warnOnce(RMDIR_WARNING, 'DEP0147');
-    return () => {
-      if (recursive && files().find('lstat', target, 'link').kind === 'folder')
-        removeAll(target, false, true);
-      else files().removeFolder(target);
-    };
+    const { recursive } = Object(given) as FileOptions;
+    if (recursive !== undefined) throw invalidValue('options.recursive', recursive, 'is no longer supported');
+    // Node validates the other options, and ignores them.
+    removalOptionsOf(given);
+    return () => files().removeFolder(target);
   },
   symlink: (target: unknown, path: unknown, type?: unknown): Action<void> => {
     const [to, at] = [pathOf(target, 'target'), pathOf(path)];

@@ -4,14 +4,13 @@ import type { Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
 import { withCode, expectObject } from '../internal/argument-errors.ts';
-import { optionsOf, positionOf } from './arguments.ts';
+import { optionsOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { callAsync, fdatasyncAsync, fsyncAsync } from './async-calls.ts';
 import type { AnyStats } from './stats.ts';
 import { fileStreams } from './streams.ts';
 import type { FileStreams } from './streams.ts';
 import { readWhole, writeToDescriptor } from './whole-files.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Done = (error: Error | null, ...results: unknown[]) => void;
 
@@ -102,10 +101,7 @@ export class FileHandle extends EventEmitter {
           ? first
           : { offset: first ?? 0, length: length ?? undefined, position }
         : named;
-      const { position: wanted } = options as { position?: unknown };
-      // Before Node 24, an invalid position means the current one.
-      const at = NODE_VERSION >= 24 ? wanted : positionOf(wanted);
-      const bytesRead = await callAsync(calls.read(fd, buffer, { ...options, position: at }));
+      const bytesRead = await callAsync(calls.read(fd, buffer, { ...options }));
       return withNullPrototype({ bytesRead, buffer });
     });
   }
@@ -192,7 +188,7 @@ export class FileHandle extends EventEmitter {
       type: 'bytes',
       pull: async (controller) => {
         const { bytesRead, buffer } = await this.read();
-        if (bytesRead === 0 && autoClose && NODE_VERSION >= 22) await this.close();
+        if (bytesRead === 0 && autoClose) await this.close();
         if (bytesRead === 0) controller.close();
         else controller.enqueue(new Uint8Array(buffer.subarray(0, bytesRead)));
       },

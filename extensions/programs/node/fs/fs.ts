@@ -27,7 +27,6 @@ import { loadedOnUse, nodeModule } from '../internal/node-source.ts';
 import type { Require } from '../internal/node-source.ts';
 import { mkdtempDisposable, mkdtempDisposableSync } from './disposable-folders.ts';
 import { globFunctions } from './glob.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import type { ErrorCode } from '../../os/disk/system-error.ts';
 
@@ -89,10 +88,10 @@ function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   if (typeof type !== 'string') throw invalidType('options.type', 'of type string', type);
   const read = calls.readFile(pathOf(path));
   try {
-    return Promise.resolve(new Blob([read()], { type }));
+    return Promise.resolve(new Blob([read() as Buffer<ArrayBuffer>], { type }));
   } catch (error) {
     const { code, errno } = error as NodeJS.ErrnoException;
-    if (NODE_VERSION >= 24 && errno !== undefined) throw systemError(code as ErrorCode, 'stat', pathOf(path));
+    if (errno !== undefined) throw systemError(code as ErrorCode, 'stat', pathOf(path));
     throw withCode(new TypeError('Unable to open file as blob'), 'ERR_INVALID_ARG_VALUE');
   }
 }

@@ -1,17 +1,15 @@
 import path from 'node:path';
-import type { PlatformPath } from 'node:path';
 import url from 'node:url';
 import { FILE_URL_PARSERS, machineUrlOf } from '../../os/linux/file-urls.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import { warnOnce } from '../internal/deprecation.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { callingPackage } from '../unsupported/unsupported.ts';
 
 /** The working directory of the program. */
 const directory = (): string => currentProgramOrNull()?.files.directory ?? '/';
 
 /** `node:path` resolves relative paths against the real working directory. This copy uses the program's. */
-function withProgramCwd(paths: PlatformPath): PlatformPath {
+function withProgramCwd(paths: typeof path.posix): typeof path.posix {
   const isValid = (part: unknown): boolean => typeof part === 'string';
   // Node throws for invalid arguments before it reads the working directory.
   const resolve = (...parts: string[]): string =>
@@ -27,7 +25,7 @@ function withProgramCwd(paths: PlatformPath): PlatformPath {
 const posix = withProgramCwd(path.posix);
 const win32 = withProgramCwd(path.win32);
 /** The simulated `node:path`. As in Node, its `posix` and `win32` variants each refer to both variants. */
-export const simulatedPath: PlatformPath = Object.assign(posix, {
+export const simulatedPath: typeof path.posix = Object.assign(posix, {
   posix,
   win32: Object.assign(win32, { posix, win32 }),
 });
@@ -42,7 +40,7 @@ const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
 
 /** Implements `url.parse`, with its deprecation warnings emitted in the calling program. */
 function parseWithWarning(...given: unknown[]): url.Url {
-  if (NODE_VERSION >= 24 && callingPackage(parseWithWarning) === null) warnOnce(PARSE_WARNING, 'DEP0169');
+  if (callingPackage(parseWithWarning) === null) warnOnce(PARSE_WARNING, 'DEP0169');
   const result = parse(...given);
   const text = String(given[0]);
   if (result.pathname?.startsWith('/:') === true && INVALID_PORT.test(text))

@@ -1,6 +1,5 @@
 import { fsConstants } from '../../os/linux/constants.ts';
 import type { Inode } from '../../os/disk/volume.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 const BLOCK = 512;
 const BLOCK_SIZE = 4096;
@@ -111,19 +110,18 @@ export class BigIntStats extends FileTypePredicates {
   }
 }
 
-if (NODE_VERSION >= 26)
-  for (const { prototype } of [Stats, BigIntStats])
-    for (const name of TIMES)
-      Object.defineProperty(prototype, `${name}Instant`, {
-        configurable: true,
-        get(this: Stats): unknown {
-          const { Instant } = Reflect.get(globalThis, 'Temporal') as {
-            Instant: new (nanoseconds: bigint) => object;
-          };
-          const exact = Reflect.get(this, `${name}Ns`) as bigint | undefined;
-          return new Instant(exact ?? BigInt(Math.round(this[`${name}Ms`] * 1000)) * 1000n);
-        },
-      });
+for (const { prototype } of [Stats, BigIntStats])
+  for (const name of TIMES)
+    Object.defineProperty(prototype, `${name}Instant`, {
+      configurable: true,
+      get(this: Stats): unknown {
+        const { Instant } = Reflect.get(globalThis, 'Temporal') as {
+          Instant: new (nanoseconds: bigint) => object;
+        };
+        const exact = Reflect.get(this, `${name}Ns`) as bigint | undefined;
+        return new Instant(exact ?? BigInt(Math.round(this[`${name}Ms`] * 1000)) * 1000n);
+      },
+    });
 
 /** The result of `stat`, with or without `bigint`. */
 export type AnyStats = Stats | BigIntStats;
@@ -183,15 +181,12 @@ export function fileSystemStats(isBigInt: boolean): object {
 export class Dirent extends FileTypePredicates {
   readonly name: string;
   readonly parentPath: string;
-  /** An alias of `parentPath`, which Node 24 has removed. */
-  declare readonly path?: string;
   readonly #kind: number;
 
   constructor(name: string, parentPath: string, node: Pick<Inode, 'kind' | 'mode'>) {
     super();
     this.name = name;
     this.parentPath = parentPath;
-    if (NODE_VERSION < 24) this.path = parentPath;
     this.#kind = modeOf(node) & S_IFMT;
   }
 

@@ -2,7 +2,6 @@ import { Readable } from 'node:stream';
 import type { ClientResponse } from './client/client-connection.ts';
 import { headerOf, isNamed } from './client/header-of.ts';
 import { decodersOf } from '../zlib/zlib.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The status codes whose responses have no body. */
 const WITHOUT_BODY: ReadonlySet<number> = new Set([101, 204, 205, 304]);
@@ -104,6 +103,11 @@ export class FetchResponse implements Response {
     return new Response(other, { status, statusText, headers });
   }
 
+  textStream(): ReadableStream<string> {
+    if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
+    return (this.body ?? new Blob([]).stream()).pipeThrough(new TextDecoderStream());
+  }
+
   private async readBody(): Promise<Uint8Array> {
     if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
     this.isRead = true;
@@ -113,16 +117,6 @@ export class FetchResponse implements Response {
     return isPlain ? this.response.body.whole() : readAll(decodeBody(this.response));
   }
 }
-
-if (NODE_VERSION >= 26)
-  Object.defineProperty(FetchResponse.prototype, 'textStream', {
-    configurable: true,
-    writable: true,
-    value: function textStream(this: FetchResponse): ReadableStream {
-      if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
-      return (this.body ?? new Blob([]).stream()).pipeThrough(new TextDecoderStream());
-    },
-  });
 
 function decodeBody({ headers, body }: ClientResponse): Readable {
   const encodings = headers.filter(

@@ -5,7 +5,6 @@ import { subscribeTo } from '../diagnostics/diagnostics-channel.ts';
 import { elapsed } from '../diagnostics/event-loop-load.ts';
 import { emitEntry } from '../diagnostics/performance-entries.ts';
 import type { Socket } from '../net/socket.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The performance entry types that are being measured in each program. */
 const measuring = new WeakMap<RunningProgram, Set<string>>();
@@ -19,7 +18,7 @@ interface Exchange {
 const serverRequestDetail = ({ method, url, headers }: IncomingMessage): object => ({ method, url, headers });
 const clientRequestDetail = (request: ClientRequest): object => {
   const { method, protocol, host, path } = request;
-  const authority = NODE_VERSION >= 24 ? String(request.getHeader('host') ?? host) : host;
+  const authority = String(request.getHeader('host') ?? host);
   return { method, url: `${protocol}//${authority}${path}`, headers: request.getHeaders() };
 };
 const responseDetail = (

@@ -7,7 +7,6 @@ import { Http2Session } from './session.ts';
 import type { SessionSocket, SessionOptions } from './session.ts';
 import { ClientHttp2Stream } from './stream.ts';
 import type { RequestOptions } from './stream.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** Max concurrent streams until the server's SETTINGS arrive. */
 const MAX_CONCURRENT = 100;
@@ -44,8 +43,6 @@ export class ClientHttp2Session extends Http2Session {
       : this.closed
         ? 'ERR_HTTP2_GOAWAY_SESSION'
         : null;
-    // Since Node 24, the stream gets this error instead.
-    if (refusal !== null && NODE_VERSION < 24) throw http2Error(refusal);
     expectHeaders(given);
     expectObjectIfGiven('options', options);
     const headers = Object.assign(

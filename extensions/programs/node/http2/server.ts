@@ -12,7 +12,6 @@ import type { SessionSocket, SessionOptions } from './session.ts';
 import { Server as PlainServer } from '../net/net.ts';
 import { Timeout } from '../timers/timers.ts';
 import { Server as TlsServer } from '../tls/tls.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 interface ServerOptions extends SessionOptions {
   /** Whether HTTP/1 clients are served. */
@@ -49,8 +48,7 @@ function expectOptions(given: unknown): void {
   expectObjectIfGiven('options.settings', options['settings']);
   expectCustomSettings(options);
   for (const name of UINT32_OPTIONS)
-    if (options[name] !== undefined)
-      expectInteger(NODE_VERSION >= 24 ? `options.${name}` : name, options[name], 0, 2 ** 32 - 1);
+    if (options[name] !== undefined) expectInteger(`options.${name}`, options[name], 0, 2 ** 32 - 1);
 }
 
 const isOptions = (value: unknown): value is ServerOptions => typeof value === 'object' && value !== null;

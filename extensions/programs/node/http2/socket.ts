@@ -1,7 +1,6 @@
 import { http2Error } from './protocol/errors.ts';
 import type { SessionSocket, Http2Session } from './session.ts';
 import type { Http2Stream } from './stream.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** Socket methods that are forwarded to the session. */
 const SESSION_METHODS: readonly PropertyKey[] = ['ref', 'setTimeout', 'unref'];
@@ -23,7 +22,7 @@ const FORBIDDEN: readonly PropertyKey[] = [
 /** The proxy for `session.socket`, which forbids reading and writing. */
 export function createSessionSocketProxy(transport: SessionSocket, session: Http2Session): object {
   const ownerOf = (name: PropertyKey): object => {
-    if (name === 'destroy' && NODE_VERSION >= 24) return session;
+    if (name === 'destroy') return session;
     if (FORBIDDEN.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
     return SESSION_METHODS.includes(name) ? session : transport;
   };

@@ -9,7 +9,6 @@ import { expectFunction, expectInteger, invalidType } from '../internal/argument
 import type { Http2Session } from './session.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
 import { captureContext } from '../timers/timers.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -52,7 +51,7 @@ export abstract class Http2Stream extends Duplex {
   /** Whether END_STREAM has been sent; `hasReceivedEnd` is its counterpart. A reset sets both. */
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
-  /** Whether the stream was destroyed before its body had arrived. Before Node 26, such a request ends like any other. */
+  /** Whether the stream was destroyed before its body had arrived. */
   isTruncated = false;
   private readonly idle = new IdleTimeout(this);
   private readonly receiveWindow: ReceiveWindow;
@@ -208,7 +207,7 @@ export abstract class Http2Stream extends Duplex {
     if (!this.closed) this.markClosed(code);
     this.sendReset(code);
     const { ended } = Reflect.get(this, '_readableState') as { readonly ended: boolean };
-    this.isTruncated = NODE_VERSION >= 26 && !ended;
+    this.isTruncated = !ended;
     this.push(null);
     this.session = undefined;
     this.unsent = null;

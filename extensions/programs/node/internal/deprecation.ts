@@ -2,14 +2,6 @@ import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invalidType } from './argument-errors.ts';
 
-/** Node's warning for `fs.truncate` with a descriptor. */
-export const TRUNCATE_WARNING =
-  'Using fs.truncate with a file descriptor is deprecated. Please use fs.ftruncate with a file descriptor instead.';
-
-/** Node's warning for a recursive `fs.rmdir`. */
-export const RMDIR_WARNING =
-  'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be removed. Use fs.rm(path, { recursive: true }) instead';
-
 /**
  * The deprecation warnings that each start of a program has emitted, identified by their code or, without
  * one, by the deprecated function.

@@ -23,7 +23,6 @@ export function utilModule(require: Require): object {
     ...util,
     debounce: onProgramTimers('debounce'),
     throttle: onProgramTimers('throttle'),
-    getCallSite: getCallSites,
     getCallSites,
     // It only adds a stack trace to what a terminal shows after Ctrl+C.
     setTraceSigInt() {},
@@ -33,7 +32,6 @@ export function utilModule(require: Require): object {
     getSystemErrorMap,
     getSystemErrorMessage,
     getSystemErrorName,
-    log: (...values: unknown[]) => logWithTime(require('console') as Console, values),
     parseArgs: (config: util.ParseArgsConfig = {}) =>
       util.parseArgs({ args: program().process.argv.slice(2), ...config }),
     styleText(style: unknown, text: string, options: { readonly validateStream?: boolean } = {}) {
@@ -44,13 +42,6 @@ export function utilModule(require: Require): object {
       return options.validateStream === false || forced !== '0' ? styled : text;
     },
   };
-}
-
-/** Implements `util.log`, which Node 23 has removed. */
-function logWithTime(console: Console, values: readonly unknown[]): void {
-  const now = new Date(program().kernel.readMilliseconds());
-  const [, month, day, , time] = now.toString().split(' ');
-  console.log('%s - %s', `${Number(day)} ${month} ${time}`, util.format(...values));
 }
 
 function silent(): object {

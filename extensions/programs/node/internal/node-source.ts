@@ -3,7 +3,6 @@ import { addAbortListener } from 'node:events';
 import util from 'node:util';
 import { compileFunction } from 'node:vm';
 import { program } from '../../runtime/current.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 
 /*
@@ -49,8 +48,7 @@ const primordials = {};
 
 /** Copies the built-in functions for Node's modules. Call it before a program can have changed them. */
 export function capturePrimordials(): void {
-  if (NODE_VERSION >= 22 && !('uncurryThis' in primordials))
-    evaluate('internal/per_context/primordials', { primordials });
+  if (!('uncurryThis' in primordials)) evaluate('internal/per_context/primordials', { primordials });
 }
 
 /** Node's internal modules that keep no state and reach nothing outside the process. All programs share them. */

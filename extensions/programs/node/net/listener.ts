@@ -18,7 +18,6 @@ import { isBlocked } from './block-list.ts';
 import { EVERYWHERE } from '../../os/tcp/bindings.ts';
 import type { Binding } from '../../os/tcp/bindings.ts';
 import { refuseSharing } from './shared-ports.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** A dummy file descriptor, for packages that check whether the server is open. */
 const DESCRIPTOR = 19;
@@ -195,7 +194,7 @@ export class Listener {
     this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
     const flags = {
       isIpv6Only: options.ipv6Only === true,
-      isShared: currentClusterWorker() !== undefined || (options.reusePort === true && NODE_VERSION >= 22),
+      isShared: currentClusterWorker() !== undefined || options.reusePort === true,
     };
     const { signal } = options;
     const close = (): void => void server.close();

@@ -1,4 +1,4 @@
-import { getDefaultAutoSelectFamilyAttemptTimeout, isIP } from 'node:net';
+import { getDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import { hostNotFound, systemFailure } from '../../os/tcp/failures.ts';
@@ -9,7 +9,6 @@ import type { Target } from './socket-target.ts';
 import { portAt, pathConnectError } from './unix-socket.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { isBlocked } from './block-list.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The minimum timeout of one connection attempt, in milliseconds, as in Node. */
 const MIN_ATTEMPT_TIMEOUT_MS = 10;
@@ -41,7 +40,7 @@ export class ConnectionAttempts {
       else process.nextTick(() => this.onAttemptFailed(failure));
       return;
     }
-    if (NODE_VERSION >= 26 || isIP(target.host ?? '') === 0) socket._host = target.host || 'localhost';
+    socket._host = target.host || 'localhost';
     resolveTarget(socket, target, (failure, addresses) => {
       if (this.isOver) return;
       this.addresses = addresses;

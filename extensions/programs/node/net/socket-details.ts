@@ -4,7 +4,6 @@ import type { Endpoint, Endpoints } from './socket-endpoints.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
@@ -112,7 +111,7 @@ export class SocketDetails extends Duplex {
   }
 
   setKeepAlive(given?: unknown, delayMs = 0, interval?: unknown, count?: unknown): this {
-    if (NODE_VERSION >= 24 && typeof given === 'object' && given !== null) {
+    if (typeof given === 'object' && given !== null) {
       const options = given as {
         enable?: unknown;
         initialDelay?: number;
@@ -128,13 +127,10 @@ export class SocketDetails extends Duplex {
     }
     const [enable, seconds] = [Boolean(given), Math.trunc(delayMs / 1000)];
     const isNew = enable !== this.#keepsAlive || (enable && seconds !== this.#keepAliveSeconds);
-    this.#probes =
-      NODE_VERSION < 24
-        ? {}
-        : {
-            ...(Number(interval) >= 1000 && { interval: Math.trunc(Number(interval) / 1000) * SECOND }),
-            ...(Number(count) >= 1 && { count: Number(count) }),
-          };
+    this.#probes = {
+      ...(Number(interval) >= 1000 && { interval: Math.trunc(Number(interval) / 1000) * SECOND }),
+      ...(Number(count) >= 1 && { count: Number(count) }),
+    };
     if (isNew || Object.keys(this.#probes).length > 0)
       this._handle?.setKeepAlive?.(enable, seconds, this.#probes);
     this.#keepsAlive = enable;

@@ -20,7 +20,6 @@ import {
 import { lookup as usualLookup } from '../dns/dns.ts';
 import { patchedFunction } from '../internal/replaced-functions.ts';
 import { afterTurn } from '../timers/timers.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 const MAX_PORTS = 65_536;
 const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
@@ -67,7 +66,7 @@ export function expectTarget(target: Target): void {
     throw Object.assign(new TypeError('The "options" or "port" or "path" argument must be specified'), {
       code: 'ERR_MISSING_ARGS',
     });
-  if (NODE_VERSION >= 22 && Boolean(host)) expectString('options.host', host);
+  if (host) expectString('options.host', host);
   if (Boolean(localAddress) && isIP(localAddress ?? '') === 0)
     throw withCode(new TypeError(`Invalid IP address: ${localAddress}`), 'ERR_INVALID_IP_ADDRESS');
   if (Boolean(localPort)) expectNumber('options.localPort', localPort);

@@ -33,7 +33,6 @@ import { recordError, recordUse } from '../../runtime/error-origins.ts';
 import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
 import { acceptedTransport } from '../../calls/observed-transport.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
-import { NODE_VERSION } from '../process/version.ts';
 import { destinationOf } from '../../os/tcp/addresses.ts';
 
 /**
@@ -364,8 +363,8 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   override _final(done: Done): void {
-    // Since Node 22, a socket that is not even connecting finishes at once.
-    if (NODE_VERSION >= 22 && this.pending && !this.connecting) {
+    // A socket that is not even connecting finishes at once.
+    if (this.pending && !this.connecting) {
       done();
       return;
     }

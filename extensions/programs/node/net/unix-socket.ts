@@ -1,6 +1,5 @@
 import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = fsConstants;
 const [PERMISSIONS, READABLE, WRITABLE] = [0o777, 0o444, 0o222];
@@ -51,9 +50,9 @@ export function createSocketFile(
   if (path.startsWith('\0')) return null;
   const { files } = program();
   const { readableAll = false, writableAll = false } = access;
-  // Node applies these permissions afterwards, regardless of the umask. Since Node 22, they replace the others.
+  // Node applies these permissions afterwards, regardless of the umask. They replace the others.
   const added = (readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0);
-  const kept = NODE_VERSION >= 22 && added !== 0 ? 0 : PERMISSIONS & ~files.umask;
+  const kept = added === 0 ? PERMISSIONS & ~files.umask : 0;
   const mode = kept | added | S_IFSOCK;
   try {
     files.close(files.openFile(path, O_CREAT | O_EXCL | O_WRONLY, mode));

@@ -15,7 +15,6 @@ import {
 import { parseFileMode, pathOf } from '../fs/arguments.ts';
 import { sync } from '../fs/sync.ts';
 import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
-import { deprecate } from '../internal/deprecation.ts';
 import { withDetailsOf } from '../internal/function-details.ts';
 import { unsupported, unsupportedFunction } from '../unsupported/unsupported.ts';
 import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts';
@@ -23,7 +22,6 @@ import { logWarning } from './console.ts';
 import { binding } from './process-bindings.ts';
 import { processUsers } from './process-users.ts';
 import { finalization } from './finalization.ts';
-import { NODE_VERSION } from './version.ts';
 import { MAY, isPermitted } from '../../os/disk/permissions.ts';
 
 const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
@@ -183,10 +181,6 @@ function setUncaughtExceptionCaptureCallback(capture: unknown): void {
   termination.capture = capture as (error: unknown) => void;
 }
 
-function assert(value: unknown, message?: string): void {
-  if (!value) throw Object.assign(new Error(message ?? 'assertion error'), { code: 'ERR_ASSERTION' });
-}
-
 /** Implements `process.ref` and `process.unref`. */
 function callRefMethod(target: unknown, name: 'ref' | 'unref'): void {
   const object = Object(target) as object;
@@ -210,11 +204,6 @@ export const processCalls = withDetailsOf(process, {
       name,
       unsupportedFunction(`process.${name}`, hint),
     ]),
-  ),
-  assert: deprecate(
-    assert,
-    'process.assert() is deprecated. Please use the `assert` module instead.',
-    'DEP0100',
   ),
   binding,
   availableMemory: (): number => 2 ** 30,
@@ -240,7 +229,7 @@ export const processCalls = withDetailsOf(process, {
     return stdin.resume();
   },
   setSourceMapsEnabled(isEnabled: unknown): void {
-    expectBoolean(NODE_VERSION >= 22 ? 'enabled' : 'val', isEnabled);
+    expectBoolean('enabled', isEnabled);
     Reflect.defineProperty(program().process, 'sourceMapsEnabled', { value: isEnabled });
   },
   setUncaughtExceptionCaptureCallback,

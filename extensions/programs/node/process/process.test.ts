@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { createBuiltinRequire } from '../modules.ts';
 import { sync } from '../fs/sync.ts';
 import { inProgram, logsOfCode } from '../testing/in-program.ts';
-import { active } from '../timers/legacy-timers.ts';
 import { setTimeout } from '../timers/timers.ts';
 import { os } from './os.ts';
 import { processCalls } from './process-calls.ts';
@@ -22,12 +21,10 @@ it('derives every clock from the virtual time', () =>
     expect(own.hrtime.bigint()).toBe(10_250_000_000n);
     expect(os.uptime()).toBe(10);
     expect(own.uptime()).toBeCloseTo(age / 1000, 6);
-    const [timer, item] = [setTimeout(() => undefined, 500), { _idleTimeout: 5 }];
-    active(item);
+    const timer = setTimeout(() => undefined, 500);
     profiler.start();
     kernel.spend(100_000);
     expect(Math.abs(timer._idleStart - age)).toBeLessThan(5);
-    expect(item).toMatchObject({ _idleStart: Math.floor(age) });
     expect({ first: profiler.stop(), again: profiler.stop() }).toMatchObject({
       first: { startTime: 10_250, endTime: 10_350 },
       again: undefined,

@@ -22,7 +22,7 @@ const VERSIONS = Object.getOwnPropertyDescriptors(process.versions);
 
 /**
  * The value of `process.features`. It always reports TypeScript support, because the loader compiles
- * TypeScript on every version of Node.
+ * all of TypeScript.
  */
 const FEATURES = { ...process.features, typescript: 'transform' };
 

@@ -11,7 +11,7 @@ interface Instant {
   toZonedDateTimeISO(zone: unknown): ZonedDateTime;
 }
 
-/** The part of `Temporal`, which exists since Node 26, that its simulation uses. */
+/** The part of `Temporal` that its simulation uses. */
 interface Temporal {
   readonly Instant: new (nanoseconds: bigint) => Instant;
   readonly Now: object;
@@ -24,7 +24,7 @@ function withValues(real: object, values: Readonly<Record<string, unknown>>): ob
   return Object.defineProperties({}, properties);
 }
 
-/** Creates a `Temporal` whose `Now` has the clock and time zone of the program's machine; undefined before Node 26. */
+/** Creates a `Temporal` whose `Now` has the clock and time zone of the program's machine; undefined if Node was built without it. */
 export function simulatedTemporal(): object | undefined {
   const real = Reflect.get(globalThis, 'Temporal') as Temporal | undefined;
   if (real === undefined) return undefined;

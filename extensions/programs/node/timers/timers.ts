@@ -5,12 +5,10 @@ import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { abortError } from '../internal/abort-error.ts';
 import { withCode, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
-import { isEnrolled, cancelEnrolled } from './enrolled-timers.ts';
 import { SimulatedAsyncResource } from '../diagnostics/resources.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { TimerIds } from './timer-ids.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Callback = (...values: unknown[]) => void;
 
@@ -21,9 +19,6 @@ const NO_VALUES: readonly unknown[] = [];
 
 /** The longest timer delay that Node allows, in milliseconds. Node replaces a longer one with 1 ms. */
 export const TIMEOUT_MAX_MS = 2 ** 31 - 1;
-
-/** What is left of the callback of a timer that is cleared. Since Node 24, its arguments are dropped too. */
-const CLEARED = NODE_VERSION >= 24 ? undefined : null;
 
 /** The delay from which a timer can still be pending when a system is found stuck, and so needs its source line. */
 const LONG_DELAY_MS = 20_000;
@@ -104,8 +99,8 @@ export class Timeout {
   }
 
   close(): this {
-    this._onTimeout = CLEARED;
-    if (CLEARED === undefined) this._timerArgs = undefined;
+    this._onTimeout = undefined;
+    this._timerArgs = undefined;
     if (this._destroyed) return this;
     this.stop();
     this._destroyed = true;
@@ -241,8 +236,8 @@ export class Immediate {
   }
 
   private clearCallback(): void {
-    this._onImmediate = CLEARED;
-    if (CLEARED === undefined) this._argv = undefined;
+    this._onImmediate = undefined;
+    this._argv = undefined;
   }
 
   /** Whether the immediate has run or was cancelled. */
@@ -345,12 +340,11 @@ export function setImmediate(callback: Callback, ...values: unknown[]): Immediat
   return new Immediate(callback, values);
 }
 
-/** Implements `clearTimeout` for a timer, a timer's numeric id, or an enrolled object. */
+/** Implements `clearTimeout` for a timer or its numeric id. */
 export function clearTimeout(timer: unknown): void {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
     timerIds.get().timerOf(Number(timer))?.close();
-  else if (isEnrolled(timer)) cancelEnrolled(timer);
 }
 
 /**

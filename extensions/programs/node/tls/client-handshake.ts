@@ -60,7 +60,7 @@ export class ClientHandshake implements Negotiator {
       const shared = message.wantsShared ? (this.options.sharedKey?.(message.hint) ?? null) : null;
       if (this.end.destroyed) return;
       if (message.wantsShared && shared === null) {
-        channel.send({ kind: 'alert', alert: 'sslv3 alert handshake failure' });
+        channel.send({ kind: 'alert', alert: 'ssl/tls alert handshake failure' });
         this.end.onHandshakeError(sslError('psk identity not found'));
         return;
       }

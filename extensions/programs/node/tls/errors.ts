@@ -1,5 +1,3 @@
-import { NODE_VERSION } from '../process/version.ts';
-
 /** OpenSSL's handshake failure reasons, with their codes. */
 const REASONS = {
   'no suitable key share': 101,
@@ -15,9 +13,8 @@ const REASONS = {
   'unsupported protocol': 258,
   'wrong ssl version': 266,
   'wrong version number': 267,
-  'sslv3 alert bad record mac': 1020,
-  'sslv3 alert handshake failure': 1040,
-  'sslv3 alert illegal parameter': 1047,
+  'ssl/tls alert bad record mac': 1020,
+  'ssl/tls alert handshake failure': 1040,
   'tlsv1 alert decrypt error': 1051,
   'tlsv1 alert no application protocol': 1120,
   'tlsv1 alert protocol version': 1070,
@@ -34,22 +31,18 @@ export type Reason = keyof typeof REASONS;
  */
 const FIRST_ALERT = 1000;
 
-/** A reason as the running Node's OpenSSL spells it. */
-const spelled = (reason: Reason): string =>
-  NODE_VERSION >= 22 ? reason.replace('sslv3', 'ssl/tls') : reason;
-
 function messageOf(reason: Reason): string {
   const number = REASONS[reason];
   const alert = number < FIRST_ALERT ? '' : `:SSL alert number ${number - FIRST_ALERT}`;
-  return `error:0A${number.toString(16).toUpperCase().padStart(6, '0')}:SSL routines::${spelled(reason)}${alert}`;
+  return `error:0A${number.toString(16).toUpperCase().padStart(6, '0')}:SSL routines::${reason}${alert}`;
 }
 
 /** An error of OpenSSL, such as `wrong version number`, as Node reports it. */
 export function sslError(reason: Reason): Error {
-  const code = `ERR_SSL_${spelled(reason).toUpperCase().replaceAll(' ', '_')}`;
+  const code = `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`;
   return Object.assign(new Error(messageOf(reason)), {
     library: 'SSL routines',
-    reason: spelled(reason),
+    reason,
     code,
   });
 }

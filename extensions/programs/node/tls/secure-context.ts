@@ -184,8 +184,10 @@ function needsNativeValidation(options: SecureContextOptions, name: string): boo
  * Returns whether the TLS options name an OpenSSL engine. Without one, Node rejects `privateKeyIdentifier`
  * itself.
  */
-function hasEngine({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
-  return typeof clientCertEngine === 'string' || typeof privateKeyEngine === 'string';
+function hasEngine(options: SecureContextOptions): boolean {
+  return ['clientCertEngine', 'privateKeyEngine'].some(
+    (name) => typeof Reflect.get(options, name) === 'string',
+  );
 }
 
 /** Creates Node's native context. An empty `ca` keeps it from loading the real root certificates. */

@@ -9,7 +9,6 @@ import { convertALPNProtocols } from './protocol-names.ts';
 import { SecureContext, createSecureContext } from './secure-context.ts';
 import { deriveSecret, newNonce } from './secrets.ts';
 import { withCode, expectFunction, expectString, invalidType } from '../internal/argument-errors.ts';
-import { deprecate } from '../internal/deprecation.ts';
 import type { TlsCallbacks } from './tls-callbacks.ts';
 import { TLSSocket } from './tls-socket.ts';
 
@@ -147,14 +146,6 @@ function setSecureContext(this: ServerInternals, options: SecureContextOptions):
   this.sessionIdContext ||= defaultSessionIdContext();
 }
 
-function setOptions(this: ServerInternals, options: TlsOptions): void {
-  const { ALPNProtocols, requestCert, rejectUnauthorized, ...others } = options;
-  this.requestCert = requestCert === true;
-  this.rejectUnauthorized = rejectUnauthorized !== false;
-  for (const [name, value] of Object.entries(others)) if (Boolean(value)) Reflect.set(this, name, value);
-  if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, this);
-}
-
 /** The methods of `tls.Server` and `https.Server`. Node's own are reused where they only access internal fields. */
 export const secureMethods = {
   _getServerData: real('_getServerData'),
@@ -162,8 +153,6 @@ export const secureMethods = {
   getTicketKeys: real('getTicketKeys'),
   setTicketKeys: real('setTicketKeys'),
   setSecureContext,
-
-  setOptions: deprecate(setOptions, 'Server.prototype.setOptions() is deprecated', 'DEP0122'),
 
   addContext(this: ServerInternals, servername: string, given: unknown): void {
     if (!servername)

@@ -16,7 +16,6 @@ import { MAX_VERSION_INDEX, commonVersion, chainToSend } from './secure-context.
 import type { SecureContext } from './secure-context.ts';
 import { newTicket, resumedClient } from './tickets.ts';
 import type { TicketScope, VerifiedClient } from './tickets.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type ClientHello = Handshake & { readonly kind: 'client-hello' };
 
@@ -99,8 +98,8 @@ export class ServerHandshake implements Negotiator {
 
   receive(message: Handshake, channel: TlsChannel): void {
     if (message.kind === 'client-hello') {
-      // Since Node 22, a socket has the name even if no version is agreed.
-      if (NODE_VERSION >= 22 && message.servername !== null) this.end.onServerName?.(message.servername);
+      // A socket has the name even if no version is agreed.
+      if (message.servername !== null) this.end.onServerName?.(message.servername);
       const version = commonVersion(message.versions, this.context.versions);
       if (version === null)
         this.failWithAlert(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
@@ -170,13 +169,11 @@ export class ServerHandshake implements Negotiator {
 
   /**
    * Continues the handshake with the secure context that was selected for the client's server name. Its
-   * certificates replace those of the same key type, and before Node 24, those of other key types stay available.
+   * certificates replace the server's, if it has any.
    */
   private switchContext(context: SecureContext): void {
     const found = chainsOf(context);
-    const kinds = new Set(found.map(keyTypeOf));
-    const others = this.chains.filter((chain) => !kinds.has(keyTypeOf(chain)));
-    this.chains = NODE_VERSION >= 24 && found.length > 0 ? found : [...found, ...others];
+    if (found.length > 0) this.chains = found;
     this.context = context;
   }
 
@@ -191,8 +188,7 @@ export class ServerHandshake implements Negotiator {
     // The client proves that it knows the pre-shared key by sending the key's hash.
     const isProven = shared !== null && key !== null && proofOf(key) === shared.proof;
     if (key !== null && !isProven) {
-      const alert = NODE_VERSION >= 22 ? 'tlsv1 alert decrypt error' : 'sslv3 alert illegal parameter';
-      this.failWithAlert(['binder does not verify', alert], channel);
+      this.failWithAlert(['binder does not verify', 'tlsv1 alert decrypt error'], channel);
       return;
     }
     const wantsShared = isBeforeTls13 && options.keyOf !== null && this.chains.length === 0;
@@ -256,7 +252,7 @@ export class ServerHandshake implements Negotiator {
   ): { readonly cipher: string; readonly keyExchange: KeyExchange | null } | HandshakeFailure {
     const { context } = this;
     const isTls13 = version === 'TLSv1.3';
-    const alert = 'sslv3 alert handshake failure';
+    const alert = 'ssl/tls alert handshake failure';
     if (this.chains.length === 0 && !isAnonymous)
       return [isTls13 ? 'no suitable signature algorithm' : 'no shared cipher', alert];
     const curve = commonCurve(context.curves, curves);
@@ -286,7 +282,7 @@ export class ServerHandshake implements Negotiator {
         return;
       }
       if (proofOf(key) !== shared?.proof) {
-        this.failWithAlert(['decryption failed or bad record mac', 'sslv3 alert bad record mac'], channel);
+        this.failWithAlert(['decryption failed or bad record mac', 'ssl/tls alert bad record mac'], channel);
         return;
       }
     }
@@ -294,7 +290,7 @@ export class ServerHandshake implements Negotiator {
     const isResumed = this.resumed !== null;
     const hasNoCertificate = client.certificates.length === 0;
     if (isChecked && rejectUnauthorized && hasNoCertificate && !isResumed) {
-      const alert = isTls13 ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
+      const alert = isTls13 ? 'tlsv13 alert certificate required' : 'ssl/tls alert handshake failure';
       this.failWithAlert(['peer did not return a certificate', alert], channel);
       return;
     }

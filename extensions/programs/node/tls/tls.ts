@@ -27,7 +27,6 @@ import { SocketDetails } from '../net/socket-details.ts';
 import { normalizeArgs } from '../net/socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
 import type { SecureOptions } from './tls-socket-options.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 /** The options of `tls.connect`. */
 interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>, SecureOptions {
@@ -44,14 +43,6 @@ interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>
 
 const DISCONNECTED_MESSAGE =
   'Client network socket disconnected before secure TLS connection was established';
-
-const INTERNAL_ASSERTION_MESSAGE =
-  'This is caused by either a bug in Node.js or incorrect usage of Node.js internals.\n' +
-  'Please open an issue with this stack trace at https://github.com/nodejs/node/issues\n';
-
-const expectTrue = (isTrue: boolean, message = ''): void => {
-  if (!isTrue) throw withCode(new Error(message + INTERNAL_ASSERTION_MESSAGE), 'ERR_INTERNAL_ASSERTION');
-};
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -89,15 +80,10 @@ export function connect(...given: unknown[]): TLSSocket {
     ...userOptions,
   } as ConnectOptions;
   const { checkServerIdentity, minDHSize, servername, session, socket: below, timeout } = options;
-  if (NODE_VERSION >= 22) {
-    expectFunction('options.checkServerIdentity', checkServerIdentity);
-    expectNumber('options.minDHSize', minDHSize);
-    if (!(minDHSize >= 1)) throw outOfRange('options.minDHSize', '>= 1', minDHSize);
-  }
-  expectTrue(typeof checkServerIdentity === 'function');
-  expectTrue(typeof minDHSize === 'number', `options.minDHSize is not a number: ${minDHSize}\n`);
-  expectTrue(minDHSize > 0, `options.minDHSize is not a positive number: ${minDHSize}\n`);
-  if (NODE_VERSION >= 25 && isIP(servername ?? '') !== 0)
+  expectFunction('options.checkServerIdentity', checkServerIdentity);
+  expectNumber('options.minDHSize', minDHSize);
+  if (!(minDHSize >= 1)) throw outOfRange('options.minDHSize', '>= 1', minDHSize);
+  if (isIP(servername ?? '') !== 0)
     throw invalidValue(
       'options.servername',
       servername,

@@ -4,7 +4,6 @@ import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { captureContext } from '../timers/timers.ts';
-import { NODE_VERSION } from '../process/version.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
@@ -111,8 +110,8 @@ const DECODERS = new Map<string, () => Transform>([
   ['x-gzip', () => zlib.createGunzip(LENIENT)],
   ['deflate', createAnyInflate],
   ['br', () => zlib.createBrotliDecompress({ finishFlush: zlib.constants.BROTLI_OPERATION_FLUSH })],
+  ['zstd', () => zlib.createZstdDecompress()],
 ]);
-if (NODE_VERSION >= 24) DECODERS.set('zstd', Reflect.get(zlib, 'createZstdDecompress') as () => Transform);
 
 /**
  * Creates the streams through which a body with this `Content-Encoding` passes, in order. If any of its codings
@@ -123,7 +122,7 @@ export function decodersOf(encoding: string): readonly Transform[] {
   return factories.every((create) => create !== undefined) ? factories.reverse().map(forProgram) : [];
 }
 
-/** The ZIP APIs of Node 26, which read real files and use the thread pool. */
+/** The ZIP APIs, which read real files and use the thread pool. */
 const ARCHIVES = ['ZipBuffer', 'ZipEntry', 'ZipFile', 'createZipArchive', 'createZipArchiveSync', 'zipFiles'];
 
 /** Creates the simulated `node:zlib`, which runs Node's implementation without the thread pool. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { volumeWith, writing } from './testing/volumes.ts';
 import { Timeline } from './timeline.ts';
@@ -25,7 +25,7 @@ const contentsOf = (volume: Volume): object[] =>
     ...(each.kind === 'folder' && { entries: Object.fromEntries(each.entries) }),
   }));
 
-it('shows a call exactly the changes up to its time', () => {
+it('shows a call exactly the changes up to its time', async () => {
   const property = fc.property(fc.array(change, { minLength: 5, maxLength: 5 }), (changes) => {
     const volume = volumeWith({ a: 'first', b: 'second' });
     const [model, timeline] = [volume.copy(), new Timeline()];
@@ -41,7 +41,7 @@ it('shows a call exactly the changes up to its time', () => {
     expect(contentsOf(volume)).toEqual(contentsOf(model));
     expect([1, 4, 5].map((time) => timeline.waitAt(time))).toEqual([3, 0, 0]);
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 it('keeps the inode of a hidden file, and orders a late change after the earlier ones', () => {

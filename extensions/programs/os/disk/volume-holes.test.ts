@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Volume, bytesAt } from './volume.ts';
 import type { FileInode } from './volume.ts';
@@ -13,7 +13,7 @@ function volumeWithFile(): { readonly volume: Volume; readonly node: number } {
   return { volume, node };
 }
 
-it('a file with holes reads like a plain array of bytes, and so does its copy', () => {
+it('a file with holes reads like a plain array of bytes, and so does its copy', async () => {
   const step = fc.record({
     at: fc.nat(200),
     data: fc.option(fc.uint8Array({ min: 1, minLength: 1, maxLength: 20 })),
@@ -33,7 +33,7 @@ it('a file with holes reads like a plain array of bytes, and so does its copy', 
     for (const each of [volume, volume.copy()])
       expect(bytesAt(each.nodes.get(node) as FileInode, from, to)).toEqual(expected.subarray(from, to));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('a preallocated file takes no memory', () => {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import util from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { createBuiltinRequire } from '../../node/modules.ts';
@@ -37,12 +37,12 @@ it('a program sees the values of Linux on every host', () =>
     expect(builtin('url').pathToFileURL('/').href).toBe('file:///');
   }));
 
-it('a path has no drive in its URL, and comes back from it unchanged', () => {
+it('a path has no drive in its URL, and comes back from it unchanged', async () => {
   const name = fc.stringMatching(/^[a-zé %#?\\][a-z.: %#?\\]{0,5}$/);
   const paths = fc.tuple(fc.array(name), fc.boolean()).map(([names, isFolder]) => {
     return `/${[...names, ...(isFolder ? [''] : [])].join('/')}`;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(paths, (path) => {
       expect(machinePathOf(machineUrlOf(path))).toBe(path);
     }),

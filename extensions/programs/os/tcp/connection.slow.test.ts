@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SECOND, streams } from '../../../../sim/index.ts';
 import type { Micros, Stream } from '../../../../sim/index.ts';
@@ -84,11 +84,11 @@ class Listener implements ConnectionUser {
 }
 
 describe('a connection', () => {
-  it('delivers written data completely and in order, however bad the network is', () => {
+  it('delivers written data completely and in order, however bad the network is', async () => {
     const writes = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', '\xff', '\n'), maxLength: 40_000 }), {
       maxLength: 6,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 30 }), writes, writes, (seed, loss, up, down) => {
         const wire = new Wire(seed, seed % 2 === 0 ? LINUX_ACK_DELAY : undefined);
         wire.loss = loss;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Receiver } from './receiver.ts';
 
@@ -11,8 +11,8 @@ const steps = fc.array(
   { minLength: 15 },
 );
 
-it('delivers the gapless start of the stream and then its end, unless it is paused', () => {
-  fc.assert(
+it('delivers the gapless start of the stream and then its end, unless it is paused', async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       const receiver = new Receiver();
       const chunks: string[] = [];

@@ -144,8 +144,8 @@ const brokenCalls = fc.uniqueArray(
   { selector: ({ call }) => call },
 );
 
-it('an accepted failure of one function hides no failure of another', () => {
-  fc.assert(
+it('an accepted failure of one function hides no failure of another', async () => {
+  await fc.assert(
     fc.property(brokenCalls, fc.constantFrom(undefined, 36_000), (calls, latestEnd) => {
       const world = worldWith(latestEnd);
       const causeOf = ({ call }: { call: string }) => `The request is ${call}().`;

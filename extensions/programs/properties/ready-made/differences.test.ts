@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { differenceClues } from './differences.ts';
 
@@ -14,11 +14,11 @@ it('lists only the paths at which two values differ', () => {
   ]);
 });
 
-it('has a clue exactly if two objects differ', () => {
+it('has a clue exactly if two objects differ', async () => {
   const value = fc.jsonValue({ maxDepth: 2 }).map((json) => JSON.parse(JSON.stringify({ json })) as unknown);
   const isExact = fc.property(value, value, (one, other) => {
     expect(differenceClues(['a', one], ['b', structuredClone(one)])).toEqual([]);
     expect(differenceClues(['a', one], ['b', other])).toHaveLength(isDeepStrictEqual(one, other) ? 0 : 1);
   });
-  fc.assert(isExact, { seed: 1, numRuns: 100 });
+  await fc.assert(isExact, { seed: 1, numRuns: 100 });
 });

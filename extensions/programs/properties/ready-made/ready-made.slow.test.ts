@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   SECOND,
@@ -310,12 +310,12 @@ describe('the options of ready-made properties', () => {
   });
 });
 
-it('a template recognizes its own requests, whatever text surrounds its fields', () => {
+it('a template recognizes its own requests, whatever text surrounds its fields', async () => {
   const around = fc
     .string()
     .map((text) => `/${text}/`)
     .filter((text) => !/\{(key|value|job)\}/.test(text));
-  fc.assert(
+  await fc.assert(
     fc.property(around, around, fc.nat(), (before, after, number) => {
       const template = new RequestTemplate(
         'write',

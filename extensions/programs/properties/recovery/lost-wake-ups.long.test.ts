@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MINUTE, SECOND, answersInTheEnd, defineSystem, httpClient } from '../../../../exports/index.ts';
 import type { AnswersOptions } from '../../../../exports/index.ts';
@@ -113,7 +113,7 @@ it('fails exactly if a failure leaves a caller in the queue of a pool', async ()
   });
   const verdicts = new Set();
   await fc.assert(
-    fc.asyncProperty(runs, async ({ pool, callers, laterAt, seed }) => {
+    fc.property(runs, async ({ pool, callers, laterAt, seed }) => {
       const requests = [...callsAt(1, 'work'), ...callsAt(5.1, 'work', callers), ...callsAt(laterAt, 'work')];
       const network = { latency: '1ms..2ms', loss: 0 };
       const system = defineSystem({

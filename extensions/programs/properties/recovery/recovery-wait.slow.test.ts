@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   MINUTE,
@@ -91,7 +91,7 @@ describe.each(Object.entries(SYSTEMS))('the wait for %s', (_name, systemWith) =>
       '(function poll() { setTimeout(poll, 5000 + Math.random() * 20_000); })();',
     );
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 70, max: 3400 }), noise, async (seconds, repeating) => {
+      fc.property(fc.integer({ min: 70, max: 3400 }), noise, async (seconds, repeating) => {
         expect((await runOf(systemWith(after(seconds) + repeating))).outcome).toBe('held');
         const stuck = await runOf(systemWith(repeating));
         expect(stuck.outcome).toBe('violated');

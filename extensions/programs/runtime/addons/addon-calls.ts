@@ -7,7 +7,6 @@ import { isRunning, program } from '../current.ts';
 import { runRealWork } from '../real-work.ts';
 import type { AddonRules, CallRule } from './known-addons.ts';
 import { cacheResult, cachedResult, cacheKeyOf } from './pure-calls.ts';
-import { NODE_VERSION } from '../../node/process/version.ts';
 
 type Call = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -142,9 +141,9 @@ function callAddon(real: Call, given: readonly unknown[], callee: Callee): unkno
 
 const withoutStores = AsyncLocalStorage.snapshot();
 
-/** Calls back from an addon. Since Node 24, such a callback does not get the stores of `AsyncLocalStorage`. */
+/** Calls back from an addon. Such a callback does not get the stores of `AsyncLocalStorage`. */
 function callBack(callback: Call, values: readonly unknown[]): unknown {
-  return NODE_VERSION >= 24 ? withoutStores(() => callback(...values)) : callback(...values);
+  return withoutStores(() => callback(...values));
 }
 
 function deliverAsPromise(work: Promise<unknown>, callee: Callee): Promise<unknown> {

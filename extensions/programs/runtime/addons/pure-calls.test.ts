@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { cacheKeyOf, cacheResult, cachedResult, withCache } from './pure-calls.ts';
 
@@ -19,7 +19,7 @@ it('does not cache calls whose arguments are not plain data', () => {
     expect(cacheKeyOf('test', [argument])).toBeNull();
 });
 
-it('gives different arguments different keys', () => {
+it('gives different arguments different keys', async () => {
   const value = fc.constantFrom<unknown>(
     '1',
     1,
@@ -34,7 +34,7 @@ it('gives different arguments different keys', () => {
     { 0: 1 },
   );
   const args = fc.array(value, { maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(args, args, (one, other) => {
       expect(cacheKeyOf('test', one) === cacheKeyOf('test', other)).toBe(isDeepStrictEqual(one, other));
     }),

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
-import { NODE_VERSION } from '../../node/process/version.ts';
 import { logsOf } from '../../testing/logs-of.ts';
 
 const FAILURE = 'const failure = (error) => error.code ?? error.name;';
@@ -168,8 +167,7 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
   "what only Node's own resolver finds": {
     'main.cjs': `console.log(require('./what?.js'), require('odd'), require('nulled/a'));`,
     'what?.js': 'module.exports = "question";',
-    // Only Node 20 accepts half of a surrogate pair.
-    'node_modules/odd/package.json': `{ "main": false, "name": "${NODE_VERSION < 22 ? '\\ud800' : 'odd'}" }`,
+    'node_modules/odd/package.json': { main: false, name: 'odd' },
     'node_modules/odd/index.js': 'module.exports = "odd";',
     'node_modules/nulled/package.json': { exports: null },
     'node_modules/nulled/a.js': 'module.exports = "nulled";',

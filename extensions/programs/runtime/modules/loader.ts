@@ -30,7 +30,6 @@ import { TYPESCRIPT_FILE } from './resolver.ts';
 import type { Entry, ProgramLoader } from './program-loader.ts';
 import { commonJsExports } from './commonjs-exports.ts';
 import { outsideProgram } from '../current.ts';
-import { NODE_VERSION } from '../../node/process/version.ts';
 
 /** An entry module whose evaluation has begun. */
 export interface StartedEntry {
@@ -216,8 +215,10 @@ export class Loader implements ProgramLoader {
   private locate(specifier: string, importer: string, hasAttributes: boolean): ModuleLocation {
     const location = this.finder.resolveImport(specifier, importer);
     if (hasAttributes || !location.path.endsWith('.json') || !this.finder.isStrict(importer)) return location;
-    const code = NODE_VERSION >= 22 ? 'ERR_IMPORT_ATTRIBUTE_MISSING' : 'ERR_IMPORT_ASSERTION_TYPE_MISSING';
-    throw withCode(new TypeError(`Module "${location.url}" needs an import attribute of "type: json"`), code);
+    throw withCode(
+      new TypeError(`Module "${location.url}" needs an import attribute of "type: json"`),
+      'ERR_IMPORT_ATTRIBUTE_MISSING',
+    );
   }
 
   private visibleExports(path: string, importer: string): readonly string[] | null {

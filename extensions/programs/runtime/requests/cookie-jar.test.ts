@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CookieJar } from './cookie-jar.ts';
 
@@ -25,12 +25,12 @@ it.each([
   },
 );
 
-it('sends no cookie to another site, whatever the Set-Cookie header contains', () => {
+it('sends no cookie to another site, whatever the Set-Cookie header contains', async () => {
   const part = fc.oneof(
     fc.string(),
     fc.constantFrom('a=1', 'Path=/', 'Domain=other.test', 'Domain=.', 'Max-Age=9'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part), (parts) => {
       expect(sentAfter(parts.join(';'), 'http://other.test/')).toBe('');
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { evidenceOf } from '../../../../reports/campaign/evidence.ts';
 import { nothingTested } from '../../../../reports/campaign/nothing-tested.ts';
@@ -105,13 +105,13 @@ describe('CookieJar', () => {
     expect(sentTo(url, header)).toBe(expected);
   });
 
-  it('accepts any header text, and sends nothing to an unrelated host', () => {
+  it('accepts any header text, and sends nothing to an unrelated host', async () => {
     const part = fc.oneof(
       fc.string(),
       fc.constantFrom('a=1', 'Domain=', 'Domain=.', 'Path=/', 'Max-Age=9e9'),
     );
     const property = fc.property(fc.array(part), (parts) => sentTo('http://bank/', parts.join(';')) === '');
-    expect(fc.check(property, { seed: 1 }).counterexample).toBeNull();
+    await expect(fc.assert(property, { seed: 1 })).resolves.toBeUndefined();
   });
 });
 

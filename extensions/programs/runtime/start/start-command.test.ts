@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { relativePath } from '../../../../reports/paths.ts';
 import { simulate } from '../../script/simulate.ts';
@@ -94,12 +94,12 @@ it.each([
   expect(() => resolveStart(command, root)).toThrow(message);
 });
 
-it('resolves any command to a file, or rejects it with a clear error', () => {
+it('resolves any command to a file, or rejects it with a clear error', async () => {
   const words =
     'npm run start dev node tsx nest nodemon --exec -r -- && | > cd . A=1 $A ${ " dist/main constructor'.split(
       ' ',
     );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.oneof({ arbitrary: fc.constantFrom(...words), weight: 5 }, fc.string())),
       (command) => {

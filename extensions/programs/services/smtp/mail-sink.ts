@@ -5,7 +5,7 @@ import { SmtpSession } from './smtp-session.ts';
 export function discardMail(client: Socket): void {
   const session = new SmtpSession('mail', false);
   client.write('220 mail ESMTP\r\n');
-  client.on('data', (bytes) => {
+  client.on('data', (bytes: Buffer) => {
     session.receive(bytes);
     for (let action = session.next(); action !== null; action = session.next()) {
       client.write(

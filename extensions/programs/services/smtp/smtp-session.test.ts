@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SmtpSession } from './smtp-session.ts';
 import type { SmtpAction } from './smtp-session.ts';
@@ -41,9 +41,9 @@ it.each([
   expect(actions.map((action) => action.kind === 'reply' && action.text.slice(0, 3)).join(' ')).toBe(codes);
 });
 
-it('receives any message unchanged, in chunks of any size', () => {
+it('receives any message unchanged, in chunks of any size', async () => {
   const line = fc.string({ unit: fc.constantFrom('.', 'a', 'ü', ' ', '\n') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), fc.integer({ min: 1, max: 40 }), (lines, chunkSize) => {
       const stuffed = lines.map((each) => `${each.replace(/^\./, '..')}\r\n`).join('');
       const bytes = Buffer.from(`MAIL FROM:<a>\r\nRCPT TO:<ü>\r\nDATA\r\n${stuffed}.\r\n`);
@@ -57,7 +57,7 @@ it('receives any message unchanged, in chunks of any size', () => {
   );
 });
 
-it('responds to any input with well-formed replies, whatever its chunks', () => {
+it('responds to any input with well-formed replies, whatever its chunks', async () => {
   const words = [
     'EHLO',
     'MAIL FROM:<a>',
@@ -69,7 +69,7 @@ it('responds to any input with well-formed replies, whatever its chunks', () => 
     'RSET',
     'STARTTLS',
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.oneof(fc.constantFrom(...words), fc.string({ unit: 'binary-ascii' }))),
       (lines) => {

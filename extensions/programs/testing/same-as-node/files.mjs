@@ -47,7 +47,7 @@ const wrong = [
   () => fs.statSync('a\0b'),
 ];
 for (const each of wrong) say(outcome(each));
-// Since Node 22, native code creates this error, and leaves the code out of its stack.
+// Native code creates this error, and leaves the code out of its stack.
 say(outcome(() => fs.writeSync(-1, 'text')).replace(' [ERR_OUT_OF_RANGE]', ''));
 say(await fs.promises.stat(7).catch(({ code }) => code));
 

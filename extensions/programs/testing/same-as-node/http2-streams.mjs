@@ -112,9 +112,10 @@ await printResults({
   lateCalls: () =>
     exchange({}, (_client, peer) =>
       ['respond', 'close', 'destroy'].map((name) => (peer[name](), callsOn(peer))),
-    ).then((result) =>
-      // Node 26 does not send the response of a stream that is destroyed in the same tick. The simulation does.
-      Number.parseInt(process.versions.node) >= 26 ? result[0] : result,
+    ).then(
+      (result) =>
+        // Node does not send the response of a stream that is destroyed in the same tick. The simulation does.
+        result[0],
     ),
   closeArguments: () =>
     exchange({}, (client) =>

@@ -48,7 +48,7 @@ await printTable('subtle receiver', () => subtle.digest.call({}, 'SHA-1', data))
 await printTable('subtle arguments', () => subtle.generateKey('Ed25519', true));
 console.log(
   crypto.setFips(false),
-  ['argon2', 'argon2Sync', 'encapsulate', 'decapsulate', 'createCipher'].map((name) => name in crypto),
+  ['argon2', 'argon2Sync', 'encapsulate', 'decapsulate'].map((name) => name in crypto),
 );
 console.log(
   await callbackOf((done) => crypto.checkPrime(7n, done)),

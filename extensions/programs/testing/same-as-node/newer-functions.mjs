@@ -87,7 +87,6 @@ await probe(
   fs.readdirSync(join(folder, '..'), { withFileTypes: true })[0].path,
   (path) => typeof path,
 );
-await probe('process.assert', process.assert, (assert) => typeof assert);
 
 await probe('findPackageJSON', module.findPackageJSON, (find) => {
   for (const path of ['package.json', 'src/a.js', 'node_modules/b/package.json']) {

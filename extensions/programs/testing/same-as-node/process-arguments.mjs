@@ -67,7 +67,6 @@ await printTable('hrtime', (since) => process.hrtime(since).length, [...ANY, [0,
 await printTable('chdir', () => process.chdir(1));
 await printTable('pid', (pid) => process.kill(pid, 0), [null, undefined, 1.5, 'text']);
 await printTable('signal', (signal) => process.kill(process.pid, signal), [999, 'SIGWINCH']);
-await printTable('assert', (value, message) => process.assert(value, message), BOTH, [undefined, 'why']);
 await printTable(
   'capture',
   (capture) => [

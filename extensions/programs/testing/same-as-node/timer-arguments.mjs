@@ -74,43 +74,6 @@ console.log(fieldsOf(setTimeout(noop, 1).close().refresh()));
 setTimeout(noop, 1)._onTimeout = null;
 await promises.setTimeout(2);
 
-// Enrolled objects, which Node 24 has removed.
-if ('enroll' in timers) {
-  await printTable(
-    'enroll',
-    (ms) => {
-      const item = {};
-      timers.enroll(item, ms);
-      return item._idleTimeout;
-    },
-    ['1', -1, 0, Infinity, 2 ** 31],
-  );
-  await printTable(
-    'enrolled',
-    async (next) => {
-      let calls = 0;
-      const item = { _onTimeout: () => (calls += 1) };
-      timers.enroll(item, 1);
-      timers.active(item);
-      timers[next](item, 1);
-      await promises.setTimeout(5);
-      return [calls, item._idleTimeout];
-    },
-    ['active', 'enroll', 'unenroll', 'clearTimeout'],
-  );
-  await printTable(
-    'active',
-    (_idleTimeout) => {
-      const item = { _idleTimeout };
-      timers.active(item);
-      return [Boolean(item._idleNext), timers.unenroll(item)];
-    },
-    [undefined, -1, 0],
-  );
-  const timer = setTimeout(noop, 1);
-  console.log(timers.active(timer), timer._destroyed, timers.unenroll(timer), timer._destroyed);
-}
-
 const waits = {
   timeout: (options) => promises.setTimeout(1, 'value', options),
   immediate: (options) => promises.setImmediate('value', options),

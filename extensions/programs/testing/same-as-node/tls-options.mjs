@@ -343,18 +343,9 @@ await printResults({
   classes: () =>
     [null, 1, echo].map((each) => [each instanceof tls.Server, each instanceof class extends tls.Server {}]),
   ticketKeys: () => serverWith({ ticketKeys: Buffer.alloc(48, 7) }).getTicketKeys()[0],
-  setOptions: (server = serverWith({ sessionIdContext: 'own' })) => [
-    server.sessionIdContext,
+  sessionIdContext: () => [
+    serverWith({ sessionIdContext: 'own' }).sessionIdContext,
     echo.sessionIdContext.length,
-    [
-      { requestCert: true, rejectUnauthorized: false, ALPNProtocols: ['a'], ciphers: 'HIGH' },
-      { ciphers: 'ALL', crl: '' },
-    ].map(
-      (options) => (
-        server.setOptions?.(options),
-        fieldsOf(server, 'requestCert rejectUnauthorized ALPNProtocols ciphers crl')
-      ),
-    ),
   ],
   async lenientEnvironment() {
     process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0';

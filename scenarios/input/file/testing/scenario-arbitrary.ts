@@ -6,7 +6,7 @@ import type { ScenarioAction, Scenario, ScenarioRequest } from '../scenario.ts';
 import { withObjectives } from '../../../../sim/format/scenario/objectives.ts';
 import { parseSeed } from '../../../../sim/format/seed.ts';
 import type { Range } from '../../../../sim/format/yaml/quantity.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Ids that {@link scenarioArbitrary} uses as properties. */
 export const ARBITRARY_PROPERTIES = ['log-matching', 'one-leader-per-term', 'leader-returns', 'vote-sound'];

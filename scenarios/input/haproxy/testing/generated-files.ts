@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** The variables that generated files refer to. `UNSET` is not among them. */
 export const ENVIRONMENT = { THREE: '3', SIX: '6', OPTIONS: 'fall 5 rise 4' };

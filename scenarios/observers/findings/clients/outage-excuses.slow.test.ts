@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { SAMPLED_PLANS, sampleRun } from '../../../properties/availability/testing/sampled-run.ts';
@@ -8,7 +8,7 @@ import { watchScenario } from '../../../testing/watch-scenario.ts';
 import { MajorityService } from './majority-service.ts';
 
 /** Each unserved request of generated runs, with the independent samples from just before its wait until its end. */
-const requests = fc.sample(SAMPLED_PLANS, { seed: 2, numRuns: 40 }).flatMap((plan) => {
+const requests = (await fc.sample(SAMPLED_PLANS, { seed: 2, numRuns: 40 })).flatMap((plan) => {
   const ends = new Map<number, number>();
   let service: MajorityService | undefined;
   const { samples } = sampleRun(plan, (context, view) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import type { ClusterMonitor, View } from '../../../properties/cluster.ts';
@@ -41,9 +41,9 @@ function oracle(view: View, patience: number, outcomes: Map<number, string>): Cl
   };
 }
 
-it('each unserved request is counted under its cause', () => {
+it('each unserved request is counted under its cause', async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(plans, ({ seed, patience, queue, times, fault, at }) => {
       const writes = [15_000, ...times.toSorted((a, b) => a - b)].map(
         (time, index) => `{ at: ${time}ms, client: client1, put: { key: 0, value: ${index + 1} } }`,

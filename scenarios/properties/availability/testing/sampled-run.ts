@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros, NodeIndex, Watch } from '../../../../sim/index.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyValueMachine } from '../../../../core/key-value/index.ts';
 import { ANYTHING } from '../../../../sim/index.ts';
@@ -207,8 +207,8 @@ function served(
 }
 
 describe('the model of the store', () => {
-  it('allows exactly the results of the real state machine', () => {
-    fc.assert(
+  it('allows exactly the results of the real state machine', async () => {
+    await fc.assert(
       fc.property(
         fc.option(fc.nat(3)),
         input,
@@ -227,8 +227,8 @@ describe('the model of the store', () => {
     );
   });
 
-  it('allows a result in an unknown state if some value would allow it', () => {
-    fc.assert(
+  it('allows a result in an unknown state if some value would allow it', async () => {
+    await fc.assert(
       fc.property(fc.option(fc.nat(3)), input, (value, asked) => {
         const { output, after } = served(value, asked);
         expect([after, ANYTHING]).toContain(storeModel.step(ANYTHING, asked, output));
@@ -237,8 +237,8 @@ describe('the model of the store', () => {
     );
   });
 
-  it('identifies the operations that only read', () => {
-    fc.assert(
+  it('identifies the operations that only read', async () => {
+    await fc.assert(
       fc.property(fc.option(fc.nat(3)), input, (value, asked) => {
         const { output, after } = served(value, asked);
         if (storeModel.observes?.(asked, output) === true) expect(after).toBe(value);

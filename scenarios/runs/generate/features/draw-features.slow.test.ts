@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FAULTS, FAULT_KEYS, MILLISECOND, MINUTE, SECOND, faultKey } from '../../../../sim/index.ts';
 import { drawnConfiguration } from '../../../input/configuration/configuration-schema.ts';
@@ -106,8 +106,8 @@ describe('the seeds of the default scenario', () => {
     ]);
   });
 
-  it('have the documented settings and network, partition the cluster and isolate its leader, even in a one-minute run', () => {
-    fc.assert(
+  it('have the documented settings and network, partition the cluster and isolate its leader, even in a one-minute run', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
         const { controller, profile, plan } = generateRun(chaos, seed, overrides);
         expect(hasDocumentedSettings(controller)).toBe(true);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished } from 'vitest';
 import type {
   HasTestServer,
@@ -33,7 +33,7 @@ export async function expectRoundTrips<Data>(
   const stores = new Stores();
   stores.add('db', store);
   await fc.assert(
-    fc.asyncProperty(data, data, async (original, other) => {
+    fc.property(data, data, async (original, other) => {
       await server.fill(original);
       const [dump, saved] = [await server.dump(), await stores.read()];
       await server.fill(other);

@@ -1,5 +1,5 @@
 import { generateKeyPairSync, privateDecrypt } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { encodePacket } from '../../../../programs/api/mariadb.ts';
 import { memorySocket } from '../../testing/memory-socket.ts';
@@ -13,10 +13,10 @@ import {
   passwordResponder,
 } from './mariadb-login.ts';
 
-it('reads back any login that it has encoded', () => {
+it('reads back any login that it has encoded', async () => {
   const name = fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0'));
   const proof = fc.uint8Array({ maxLength: 250 }).map((bytes) => Buffer.from(bytes));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ user: name, database: name, method: name, proof }), (fields) => {
       const { header } = asOwnLogin({ ...fields, header: Buffer.alloc(0) });
       expect(parseLogin(encodeLogin({ ...fields, header }))).toMatchObject({ ...fields });

@@ -22,7 +22,7 @@ it.each([
   ['no client of a server without TLS', [TLS, Buffer.from('GET / HTTP/1.1')], 'N', READY, false, /^$/],
 ])('refuses %s', async (_name, packets, tlsReply, reply, isDisposable, refusal) => {
   const { port } = await recordingServer((socket) =>
-    socket.on('data', (data) => socket.write(data.equals(TLS) ? tlsReply : reply)),
+    socket.on('data', (data: Buffer) => socket.write(data.equals(TLS) ? tlsReply : reply)),
   );
   const hub = new OpenHub('postgres', port, { isDisposable });
   const client = connect(await hub.port(), '127.0.0.1');

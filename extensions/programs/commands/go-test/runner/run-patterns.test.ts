@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { alternativesOf, patternFor } from './run-patterns.ts';
 
@@ -19,7 +19,7 @@ it.each([
   expect(alternativesOf(pattern)).toEqual(parts.map(([tests, subtests]) => ({ tests, subtests })));
 });
 
-it('loses no character of any pattern', () => {
+it('loses no character of any pattern', async () => {
   const property = fc.property(fc.string({ unit: fc.constantFrom(...'a|/\\[]()\n') }), (pattern) => {
     expect(
       alternativesOf(pattern)
@@ -27,7 +27,7 @@ it('loses no character of any pattern', () => {
         .join('|'),
     ).toBe(pattern);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it.each([

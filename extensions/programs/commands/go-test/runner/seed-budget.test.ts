@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BUDGET, CommandBudget, MAX_SEEDS, divideBudget } from './seed-budget.ts';
 
@@ -16,17 +16,17 @@ function oneByOne(costs: readonly number[], done: number, budget: number) {
   }
 }
 
-it('gives each next seed to the test that will then have cost the least', () => {
+it('gives each next seed to the test that will then have cost the least', async () => {
   const costs = fc.array(fc.integer({ min: 1, max: 5000 }), { maxLength: 6 });
   const property = fc.property(
     costs,
     fc.integer({ min: 1, max: 30 }),
     fc.integer({ min: -100, max: 50_000 }),
-    (...given) => {
-      expect(divideBudget(...given)).toEqual(oneByOne(...given));
+    (each, done, budget) => {
+      expect(divideBudget(each, done, budget)).toEqual(oneByOne(each, done, budget));
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('passes on what a package has left, and gives each a minimum', () => {

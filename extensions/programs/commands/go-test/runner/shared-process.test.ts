@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runTogether } from './shared-process.ts';
 
@@ -48,7 +48,7 @@ it('gives each test the result that it has without earlier failures', async () =
     fc.constantFrom('Passes', 'Fails', 'Crashes', 'Lacks', 'Sensitive', 'Fragile', 'Conflicts'),
     { maxLength: 8 },
   );
-  const property = fc.asyncProperty(kinds, async (some) => {
+  const property = fc.property(kinds, async (some) => {
     const all = ['Passes', ...[...some, 'Passes'].map((kind, at) => `${kind}${at}`)];
     const expected = all.map((name) => [
       name,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TestResult, TestRun } from '../../../go/test-reports/test-results.ts';
 import { TestTally } from './test-tally.ts';
@@ -48,7 +48,7 @@ it('has no result for a test that -skip excludes', () => {
   expect(resultOf(['excluded'])).toBeNull();
 });
 
-it('gives the same result in whatever order the runs end', () => {
+it('gives the same result in whatever order the runs end', async () => {
   const kinds = fc.array(fc.constantFrom(...Object.keys(RUNS)), { minLength: 5, maxLength: 5 });
   const property = fc.property(
     kinds,
@@ -57,7 +57,7 @@ it('gives the same result in whatever order the runs end', () => {
       expect(resultOf(all, order)).toEqual(resultOf(all));
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 function verdictOf(...kinds: readonly string[]) {

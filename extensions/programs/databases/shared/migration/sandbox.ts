@@ -50,10 +50,7 @@ export interface SandboxLaunch {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly timeoutMs: number;
-  /**
-   * Called once for each of two extra pipes to the process, which are its file descriptors 3 and 4. Without
-   * this callback, the pipes are not created.
-   */
+  /** Called with an extra pipe to the process, which is its file descriptor 3. Without this callback, there is none. */
   readonly serve?: (channel: Duplex) => void;
   /** Receives the process's standard output and standard error. */
   readonly onOutput?: (text: string) => void;
@@ -188,7 +185,7 @@ export class Sandbox {
       cwd,
       env: { ...env, ...this.env },
       detached: true,
-      stdio: Array.from({ length: serve === undefined ? 3 : 5 }, () => 'pipe' as const),
+      stdio: Array.from({ length: serve === undefined ? 3 : 4 }, () => 'pipe' as const),
     });
     let [output, wasIdle] = ['', false];
     const idleness = watchForIdleness(child.pid ?? 0, maxIdleMs, () => {
@@ -202,7 +199,7 @@ export class Sandbox {
         idleness.touch();
         onOutput?.(text);
       });
-    for (const channel of child.stdio.slice(3)) serve?.(channel as Duplex);
+    serve?.(child.stdio[3] as Duplex);
     let failure: string | null = null;
     const timer = setTimeout(() => {
       failure = `no exit within ${timeoutMs / 1000} s`;

@@ -108,7 +108,7 @@ async function compile(file: string, format: 'esm' | 'cjs', plugins: readonly Pl
     packages: 'external',
     platform: 'node',
     format,
-    target: 'node20.19',
+    target: 'node26',
     sourcemap: 'inline',
     define: DEFINED,
     banner: { js: format === 'esm' ? REQUIRE : '' },
@@ -139,24 +139,21 @@ export function bundleScript(file: string): Promise<string> {
  * The source of a module that runs in the script's process. It has Lockstep compile the TypeScript files that
  * are loaded by computed names, as with TypeORM's globs.
  *
- * Node loads the module twice: on the main thread, where `install` handles `require`, and on the thread for ESM
- * hooks, where `load` handles `import`. Each thread has its own pipe to Lockstep, so that neither reads the
- * other's response: file descriptor 3 for `require`, and 4 for `import`. The sandbox opens both.
- *
- * A request is one line of JSON, `{ file, format }`. The thread then blocks until it has read the response,
+ * It talks to Lockstep over file descriptor 3, which the sandbox opens.
+ * A request is one line of JSON, `{ file, format }`. The process then blocks until it has read the response,
  * `{ code }` or `{ error }`, up to its newline (byte 10).
  */
 const HOOKS = `
 import { readSync, writeSync } from 'node:fs';
-import { createRequire, register } from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-function compiled(channel, file, format) {
-  writeSync(channel, JSON.stringify({ file, format }) + '\\n');
+function compiled(file, format) {
+  writeSync(3, JSON.stringify({ file, format }) + '\\n');
   const chunks = [];
   while (chunks.at(-1)?.at(-1) !== 10) {
     const chunk = Buffer.alloc(65536);
-    const length = readSync(channel, chunk);
+    const length = readSync(3, chunk);
     if (length === 0) throw new Error('Lockstep has ended');
     chunks.push(chunk.subarray(0, length));
   }
@@ -165,20 +162,20 @@ function compiled(channel, file, format) {
   return code;
 }
 
-export function load(url, context, next) {
+function load(url, context, next) {
   if (!/^file:.*\\.m?tsx?$/.test(url)) return next(url, context);
-  return { format: 'module', source: compiled(4, fileURLToPath(url), 'esm'), shortCircuit: true };
+  return { format: 'module', source: compiled(fileURLToPath(url), 'esm'), shortCircuit: true };
 }
 
 export function install() {
   for (const extension of ['.ts', '.cts', '.tsx'])
     createRequire(import.meta.url).extensions[extension] = (module, file) =>
-      module._compile(compiled(3, file, 'cjs'), file);
-  register(import.meta.url);
+      module._compile(compiled(file, 'cjs'), file);
+  registerHooks({ load });
 }
 `;
 
-/** Responds to the compile requests that `HOOKS` sends over one of its two pipes. */
+/** Responds to the compile requests that `HOOKS` sends. */
 function serve(channel: Duplex): void {
   // The script's process may exit or be killed at any time, which breaks the pipe.
   channel.on('error', () => {});
@@ -201,7 +198,7 @@ function serve(channel: Duplex): void {
 export function scriptLaunch(bundle: string, folder: string): Pick<SandboxLaunch, 'argv' | 'serve'> {
   const [hooks, start] = [join(folder, 'hooks.mjs'), join(folder, 'start.mjs')];
   writeFileSync(hooks, HOOKS);
-  // `child_process.fork` passes `process.execArgv` on, but not descriptors 3 and 4, so the hooks would fail in
+  // `child_process.fork` passes `process.execArgv` on, but not descriptor 3, so the hooks would fail in
   // a child. `execArgv.pop()` removes the `--import` flag, which must therefore be the last flag in `argv`.
   writeFileSync(start, "import { install } from './hooks.mjs'; process.execArgv.pop(); install();");
   return {

@@ -89,7 +89,7 @@ export class ServerRounds {
     listener.on('connection', (server) => {
       this.server = server.unref();
       this.unread = Buffer.alloc(0);
-      server.on('data', (data) => this.receive(data));
+      server.on('data', (data: Buffer) => this.receive(data));
       server.on('error', () => {});
     });
   }

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { availablePorts } from '../../../../live/index.ts';
 import type { ProgramProcess } from '../../../../../platform/programs/loadable-process.ts';
@@ -98,7 +98,7 @@ export async function expectSameAsRealServer(
   count: number,
   seed: number,
 ): Promise<(text: string) => number> {
-  const scripts = fc.sample(fc.noBias(scriptsOf(subject, count)), { seed, numRuns: count });
+  const scripts = await fc.sample(fc.noBias(scriptsOf(subject, count)), { seed, numRuns: count });
   const expected = await onRealServer(subject, scripts);
   const [db, client] = [subject.node(), program(subject.client)];
   for (let first = 0; first < count; first += BATCH) {

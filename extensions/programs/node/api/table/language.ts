@@ -93,10 +93,10 @@ export const LANGUAGE: ApiTable = {
   'globalThis.Intl.ListFormat': { pure: 'supportedLocalesOf' },
   'globalThis.Intl.ListFormat.prototype': { pure: 'format formatToParts resolvedOptions' },
   'globalThis.Intl.Locale.prototype': {
-    pure: `baseName calendar calendars caseFirst collation collations firstDayOfWeek getCalendars
+    pure: `baseName calendar caseFirst collation firstDayOfWeek getCalendars
       getCollations getHourCycles getNumberingSystems getTextInfo getTimeZones getWeekInfo hourCycle
-      hourCycles language maximize minimize numberingSystem numberingSystems numeric region script textInfo
-      timeZones toString weekInfo`,
+      language maximize minimize numberingSystem numeric region script
+      toString`,
   },
   'globalThis.Intl.DisplayNames': { pure: 'supportedLocalesOf' },
   'globalThis.Intl.DisplayNames.prototype': { pure: 'of resolvedOptions' },

@@ -22,7 +22,7 @@ export const MODULES: ApiTable = {
   'stream.prototype': { pure: 'eventNames pipe' },
   'stream.Readable': { pure: 'ReadableState from fromWeb toWeb wrap' },
   'stream.Readable.prototype': {
-    pure: `[Symbol.asyncDispose] [Symbol.asyncIterator] addListener asIndexedPairs closed compose destroy
+    pure: `[Symbol.asyncDispose] [Symbol.asyncIterator] addListener closed compose destroy
       destroyed drop errored every filter find flatMap forEach isPaused iterator map off on pause pipe push
       read readable readableAborted readableBuffer readableDidRead readableEncoding readableEnded
       readableFlowing readableHighWaterMark readableLength readableObjectMode reduce removeAllListeners
@@ -57,11 +57,11 @@ export const MODULES: ApiTable = {
     pure: `Assert AssertionError deepEqual deepStrictEqual doesNotMatch doesNotReject doesNotThrow equal
       ifError match notDeepEqual notDeepStrictEqual notEqual notStrictEqual partialDeepStrictEqual rejects
       strictEqual throws`,
-    simulated: 'CallTracker fail ok strict',
+    simulated: 'fail ok strict',
   },
   'assert.AssertionError.prototype': { pure: 'toString' },
   'assert.strict': {
-    pure: `Assert AssertionError CallTracker deepEqual deepStrictEqual doesNotMatch doesNotReject
+    pure: `Assert AssertionError deepEqual deepStrictEqual doesNotMatch doesNotReject
       doesNotThrow equal fail ifError match notDeepEqual notDeepStrictEqual notEqual notStrictEqual
       partialDeepStrictEqual rejects strictEqual throws`,
     simulated: 'ok strict',
@@ -71,7 +71,6 @@ export const MODULES: ApiTable = {
       notDeepEqual notDeepStrictEqual notEqual notStrictEqual ok partialDeepStrictEqual rejects strictEqual
       throws`,
   },
-  'assert.CallTracker.prototype': { pure: 'calls getCalls report reset verify' },
   async_hooks: {
     pure: 'AsyncLocalStorage asyncWrapProviders',
     simulated: 'AsyncResource createHook executionAsyncId executionAsyncResource triggerAsyncId',
@@ -83,18 +82,18 @@ export const MODULES: ApiTable = {
     simulated: 'asyncId bind emitDestroy runInAsyncScope triggerAsyncId',
   },
   buffer: {
-    pure: `Blob Buffer File SlowBuffer atob btoa constants isAscii isLatin1 isUtf8 kMaxLength
+    pure: `Blob Buffer File atob btoa constants isAscii isLatin1 isUtf8 kMaxLength
       kStringMaxLength transcode`,
     simulated: 'resolveObjectURL',
   },
   crypto: {
-    pure: `Certificate Cipher Cipheriv Decipher Decipheriv KeyObject Verify X509Certificate checkPrimeSync
+    pure: `Certificate Cipheriv Decipheriv KeyObject Verify X509Certificate checkPrimeSync
       constants createCipheriv createDecipheriv createHash createHmac createMac createPrivateKey
       createPublicKey createSecretKey createVerify getCipherInfo getCiphers getCurves getFips getHashes
       getMacs hash hkdfSync parsePKCS12 privateDecrypt privateEncrypt publicDecrypt secureHeapUsed
       timingSafeEqual`,
     simulated: `DiffieHellman DiffieHellmanGroup ECDH Hash Hmac Sign argon2 argon2Sync checkPrime
-      createCipher createDecipher createDiffieHellman createDiffieHellmanGroup createECDH createSign
+      createDiffieHellman createDiffieHellmanGroup createECDH createSign
       decapsulate diffieHellman fips generateKey generateKeyPair generateKeyPairSync generateKeySync
       generatePrime generatePrimeSync getDiffieHellman getRandomValues hkdf pbkdf2 pbkdf2Sync prng
       pseudoRandomBytes publicEncrypt randomBytes randomFill randomFillSync randomInt randomUUID randomUUIDv7
@@ -130,8 +129,6 @@ export const MODULES: ApiTable = {
       signature signatureAlgorithm signatureAlgorithmOid subject subjectAltName subjectName tbs toJSON
       toLegacyObject toString validFrom validFromDate validTo validToDate verify version`,
   },
-  'crypto.Cipher.prototype': { pure: 'final getAuthTag setAAD setAutoPadding update' },
-  'crypto.Decipher.prototype': { pure: 'final setAAD setAuthTag setAutoPadding update' },
   diagnostics_channel: {
     pure: 'Channel',
     simulated: 'BoundedChannel boundedChannel channel hasSubscribers subscribe tracingChannel unsubscribe',
@@ -185,12 +182,12 @@ export const MODULES: ApiTable = {
   'url.Url.prototype': { pure: 'format parse parseHost resolve resolveObject' },
   util: {
     pure: `MIMEParams MIMEType TextDecoder TextEncoder aborted callbackify convertProcessSignalToExitCode
-      diff format formatWithOptions inherits inspect isDeepStrictEqual isError isPartialDeepStrictEqual
-      isPrimitive markPromiseAsHandled parseEnv promisify stripVTControlCharacters toUSVString
+      diff format formatWithOptions inherits inspect isDeepStrictEqual isPartialDeepStrictEqual
+      markPromiseAsHandled parseEnv promisify stripVTControlCharacters toUSVString
       transferableAbortController transferableAbortSignal types`,
-    simulated: `debounce debug debuglog deprecate getCallSite getCallSites getSystemErrorMap
-      getSystemErrorMessage getSystemErrorName isArray isBoolean isBuffer isDate isFunction isNull
-      isNullOrUndefined isNumber isObject isRegExp isString isSymbol isUndefined log parseArgs setTraceSigInt
+    simulated: `debounce debug debuglog deprecate getCallSites getSystemErrorMap
+      getSystemErrorMessage getSystemErrorName isArray
+      parseArgs setTraceSigInt
       styleText throttle`,
   },
   'util.inspect': { pure: 'colors custom defaultOptions styles' },
@@ -220,7 +217,7 @@ export const MODULES: ApiTable = {
       zstdDecompress`,
     refused: 'ZipBuffer ZipEntry ZipFile createZipArchive createZipArchiveSync zipFiles',
   },
-  'zlib.Deflate.prototype': { pure: 'close flush params reset', simulated: 'bytesRead' },
+  'zlib.Deflate.prototype': { pure: 'close flush params reset' },
   punycode: { pure: 'decode encode toASCII toUnicode ucs2 version' },
   'punycode.ucs2': { pure: 'decode encode' },
 };

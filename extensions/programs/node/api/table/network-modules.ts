@@ -80,7 +80,7 @@ export const NETWORK_MODULES: ApiTable = {
   },
   'http.ServerResponse.prototype': {
     simulated: `assignSocket detachSocket statusCode statusMessage writeContinue writeEarlyHints writeHead
-      writeHeader writeInformation writeProcessing`,
+      writeInformation writeProcessing`,
   },
   'http.CloseEvent.prototype': { pure: 'code reason wasClean' },
   https: { simulated: 'Agent Server createServer get globalAgent request' },
@@ -92,7 +92,7 @@ export const NETWORK_MODULES: ApiTable = {
     pure: 'checkServerIdentity convertALPNProtocols getCiphers rootCertificates',
     simulated: `SecureContext Server TLSSocket connect createSecureContext createServer getCACertificates
       setDefaultCACertificates`,
-    refused: 'createSecurePair getCertificateCompressionAlgorithms',
+    refused: 'getCertificateCompressionAlgorithms',
   },
   'tls.TLSSocket.prototype': {
     simulated: `disableRenegotiation enableTrace exportKeyingMaterial getCertificate getCipher
@@ -100,7 +100,7 @@ export const NETWORK_MODULES: ApiTable = {
       getSession getSharedSigalgs getTLSTicket getX509Certificate isSessionReused renegotiate setKeyCert
       setMaxSendFragment setServername setSession`,
   },
-  'tls.Server.prototype': { simulated: 'addContext getTicketKeys setOptions setSecureContext setTicketKeys' },
+  'tls.Server.prototype': { simulated: 'addContext getTicketKeys setSecureContext setTicketKeys' },
   http2: {
     pure: 'constants getDefaultSettings getPackedSettings getUnpackedSettings sensitiveHeaders',
     simulated: `Http2ServerRequest Http2ServerResponse connect createSecureServer createServer

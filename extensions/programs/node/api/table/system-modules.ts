@@ -49,7 +49,6 @@ export const SYSTEM_MODULES: ApiTable = {
   'fs.Dir.prototype': {
     simulated: `[Symbol.asyncDispose] [Symbol.asyncIterator] [Symbol.dispose] close closeSync entries path
       read readSync`,
-    refused: 'processReadResult readSyncRecursive',
   },
   'fs.promises': {
     simulated: `access appendFile chmod chown constants copyFile cp glob lchmod lchown link lstat lutimes
@@ -80,7 +79,7 @@ export const SYSTEM_MODULES: ApiTable = {
   },
   process: {
     pure: 'allowedNodeEnvironmentFlags release version',
-    simulated: `arch argv argv0 assert availableMemory binding channel chdir config connected
+    simulated: `arch argv argv0 availableMemory binding channel chdir config connected
       constrainedMemory cpuUsage cwd debugPort disconnect dlopen domain emitWarning env execArgv execPath
       exit exitCode features finalization getActiveResourcesInfo getBuiltinModule getegid geteuid getgid
       getgroups getuid hasUncaughtExceptionCaptureCallback hrtime initgroups kill loadEnvFile mainModule
@@ -99,8 +98,8 @@ export const SYSTEM_MODULES: ApiTable = {
     refused: 'excludeEnv',
   },
   timers: {
-    simulated: `active clearImmediate clearInterval clearTimeout enroll promises setImmediate setInterval
-      setTimeout unenroll`,
+    simulated: `clearImmediate clearInterval clearTimeout promises setImmediate setInterval
+      setTimeout`,
   },
   'timers.promises': { simulated: 'scheduler setImmediate setInterval setTimeout' },
   'timers.promises.scheduler': { simulated: 'wait yield' },

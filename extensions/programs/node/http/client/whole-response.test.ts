@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HTTPParser } from 'http-parser-js';
 import { describe, expect, it } from 'vitest';
 import { parseWholeResponse } from './whole-response.ts';
@@ -54,8 +54,8 @@ const response = fc
   .map(([first, headers, body]) => [`HTTP/${first}`, ...headers, '', body].join('\r\n'));
 
 describe('the fast path for a response that arrives in one piece', () => {
-  it('gives the same result as the full parser, or defers to it', () => {
-    const texts = fc.sample(response, { seed: 1, numRuns: 10_000 });
+  it('gives the same result as the full parser, or defers to it', async () => {
+    const texts = await fc.sample(response, { seed: 1, numRuns: 10_000 });
     const read = texts.filter((text) => parseWholeResponse(text) !== null);
     expect(read.length).toBeGreaterThan(50);
     for (const text of read)

@@ -1,6 +1,6 @@
 import { connect, sensitiveHeaders } from 'node:http2';
 import { Duplex } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FRAME, FrameReader, PREFACE, encodeFrame } from './frames.ts';
 import { HeaderDecoder } from './header-decoder.ts';
@@ -50,7 +50,7 @@ const request = fc.dictionary(fc.constantFrom(...NAMES), value, { maxKeys: 6 });
 
 it('decodes the compressed headers of the real Node, while its dynamic table fills and shrinks', async () => {
   const requests = fc.array(request, { minLength: 1, maxLength: 30, size: 'max' });
-  const property = fc.asyncProperty(requests, fc.constantFrom(0, 300, 4096), async (sent, tableBytes) => {
+  const property = fc.property(requests, fc.constantFrom(0, 300, 4096), async (sent, tableBytes) => {
     const decoder = new HeaderDecoder();
     const decoded = (await blocksOfNode(sent, tableBytes)).map((block) => decoder.decode(block) ?? []);
     const pseudo = { ':method': 'GET', ':authority': 'peer:80', ':scheme': 'http', ':path': '/' };
@@ -80,10 +80,10 @@ it('keeps an entry that fills the table exactly', () => {
   expect(new HeaderDecoder().decode(Buffer.from('3f034001610162be', 'hex'))).toEqual([field, field]);
 });
 
-it('reads arbitrary bytes without throwing', () => {
+it('reads arbitrary bytes without throwing', async () => {
   const property = fc.property(fc.array(fc.uint8Array()), (blocks) => {
     const decoder = new HeaderDecoder();
     for (const block of blocks) expect(() => decoder.decode(Buffer.from(block))).not.toThrow();
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,7 +1,6 @@
 import { expectObjectIfGiven, withCode } from '../../internal/argument-errors.ts';
 import type { Field } from './header-block.ts';
 import { nodeHttp2 } from './node-http2.ts';
-import { NODE_VERSION } from '../../process/version.ts';
 
 /** Headers as programs pass and receive them. */
 export type Headers = Record<PropertyKey, unknown>;
@@ -103,5 +102,5 @@ export function headersFromList(list: readonly unknown[]): Headers {
 
 /** Validates the headers of a request or response. @throws Node's error unless they are an object or a list */
 export function expectHeaders(given: unknown): void {
-  expectObjectIfGiven('headers', given, NODE_VERSION >= 22 ? 'an instance of Array or Object' : undefined);
+  expectObjectIfGiven('headers', given, 'an instance of Array or Object');
 }

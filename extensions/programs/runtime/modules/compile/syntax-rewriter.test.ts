@@ -89,7 +89,7 @@ it.each([
   ['for await (a of b);', 'hasTopLevelAwait'],
   ['import.meta', 'hasImportMeta'],
   ['eval(a)', 'hasDirectEval'],
-  ['async () => { await using a = b; let c }', 'hasUsing'],
+  ['{ await using a = b; let c }', 'hasTopLevelAwait'],
   ['f().a = 1; () => a.b = 1', 'writesAtTopLevel'],
 ])('collects the facts about %s', (source, expected) => {
   const { found } = rewrite(source, 'module');

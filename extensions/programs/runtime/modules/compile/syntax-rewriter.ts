@@ -43,8 +43,6 @@ export class SyntaxRewriter {
   hasTopLevelAwait = false;
   hasImportMeta = false;
   hasDirectEval = false;
-  /** Whether the code has a `using` declaration, which older versions of Node cannot parse. */
-  hasUsing = false;
   /** Whether the module's top level writes to a property of any object that `PER_PROGRAM` does not match. */
   writesAtTopLevel = false;
   private readonly edits: TextEdits;
@@ -113,9 +111,7 @@ export class SyntaxRewriter {
       this.hasImportMeta = true;
     } else if (type === 'Property' && node.shorthand && node.key.type === 'Identifier') {
       if (scope.bindings.has(node.key.name)) this.edits.insert(start, `${node.key.name}: `);
-    } else if (type === 'VariableDeclaration') this.hasUsing ||= node.kind.endsWith('using');
-    else if (type === 'AwaitExpression' || (type === 'ForOfStatement' && node.await))
-      this.hasTopLevelAwait ||= scope.isTopLevel;
+    } else if (awaits(node)) this.hasTopLevelAwait ||= scope.isTopLevel;
     for (const statement of statementsOf(node))
       if (statement.type === 'ExpressionStatement') this.statementStarts.add(statement.start);
   }
@@ -250,4 +246,9 @@ function mayExposeGlobals(parent: AnyNode | null, field: string): boolean {
 function textOf(node: Literal | TemplateLiteral): string | null {
   if (node.type === 'Literal') return typeof node.value === 'string' ? node.value : null;
   return node.expressions.length === 0 ? (node.quasis[0]?.value.cooked ?? null) : null;
+}
+
+function awaits(node: AnyNode): boolean {
+  if (node.type === 'VariableDeclaration') return node.kind === 'await using';
+  return node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
 }

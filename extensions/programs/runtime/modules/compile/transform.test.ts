@@ -71,15 +71,14 @@ it.each<[string, Partial<TransformSettings>, object]>([
   expect(transform(code, { ...PACKAGE_FILE, ...settings }, 'quick')).toMatchObject(expected);
 });
 
-it('lowers `using` at the last level, and keeps the metadata of decorators and the map to the source', () => {
-  const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
-  const settings = { ...PACKAGE_FILE, language: 'ts', compilerOptions } as const;
-  const source = 'class A { @d a: string } { using b = c; }';
+it('lowers standard decorators at the last level, and keeps the names and the map to the source', () => {
+  const settings = { ...PACKAGE_FILE, language: 'ts' } as const;
+  const source = 'class A { @d a: string }';
   expect(transform(source, settings, 'quick')).toBeNull();
   expect(transform('1', settings, 'parse')).toBeNull();
   const { code, sourceMap } = transform(source, settings, 'lower') ?? {};
-  expect(code).toMatch(/__name\([^]*"design:type", String/);
-  expect(sourceMap).toContain('module.ts');
+  expect(code).toContain('__name(');
+  expect(sourceMap).toContain('mappings');
   expect(sourceMap).not.toContain('sourcesContent');
 });
 

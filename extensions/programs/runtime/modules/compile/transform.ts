@@ -83,12 +83,7 @@ export function transform(
   const { language, type, isOwn, compilerOptions } = settings;
   const text = withoutHashbang(source);
   const plain = { code: text, sourceMap: null };
-  if (effort === 'lower') {
-    const hasMetadata = language !== 'js' && compilerOptions.emitDecoratorMetadata === true;
-    const stripped = hasMetadata ? stripTypes(text, language, compilerOptions) : null;
-    const lowered = stripped ? lower(stripped, 'js', {}) : lower(plain, language, compilerOptions);
-    return rewriteModule(lowered, settings);
-  }
+  if (effort === 'lower') return rewriteModule(lower(text, language, compilerOptions), settings);
   if (language !== 'js') {
     const stripped = effort === 'quick' ? stripTypes(text, language, compilerOptions) : null;
     return stripped && rewriteModule(stripped, settings);
@@ -120,7 +115,6 @@ function rewriteModule(
   const statements = script === null ? new ModuleStatements(program, code, edits) : null;
   const found = new SyntaxRewriter(code, edits);
   found.rewrite(program, statements?.bindings, settings.isOwn);
-  if (found.hasUsing) return null;
   // The compiler adds `export {}` to a file that has only imported types.
   const isScript = settings.type === 'detect' && settings.language !== 'js' && statements?.isEmpty === true;
   const canBeCommonJs =

@@ -41,7 +41,5 @@ it.each<[string, CompilerOptions, RegExp]>([
 it('leaves a syntax error to the slower compiler, which reports its position', () => {
   const code = '\nlet a = ;';
   expect(stripTypes(code, 'ts', {})).toBeNull();
-  expect(() => lower({ code, sourceMap: null }, 'ts', {})).toThrow(
-    expect.objectContaining({ line: 2, column: 9 }),
-  );
+  expect(() => lower(code, 'ts', {})).toThrow(expect.objectContaining({ line: 2, column: 9 }));
 });

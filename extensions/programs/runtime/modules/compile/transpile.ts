@@ -1,7 +1,6 @@
 import type { BuildFailure, Loader } from 'esbuild';
 import { library } from '../../../../../platform/source/libraries.ts';
 import { inlineTypeAliases } from './type-aliases.ts';
-import { inlineSourceMap } from '../../../../../platform/source/inline-source-map.ts';
 
 /** The `tsconfig.json` options that affect how a source file is compiled. */
 export interface CompilerOptions {
@@ -89,29 +88,22 @@ export function stripTypes(text: string, lang: Language, options: CompilerOption
 }
 
 /**
- * Compiles newer syntax (standard decorators, `using`, and namespaces with variables) down to what the oldest
- * supported Node runs. It is slower than {@link stripTypes}, and emits no decorator metadata.
+ * Compiles standard decorators and namespaces with variables down to what Node runs.
+ * It is slower than {@link stripTypes}, and emits no decorator metadata.
  *
  * @throws {CompileError}
  */
-export function lower(
-  { code: text, sourceMap }: Transpiled,
-  loader: Loader,
-  options: CompilerOptions,
-): Transpiled {
+export function lower(text: string, loader: Loader, options: CompilerOptions): Transpiled {
   const compilerOptions = { ...options, useDefineForClassFields: definesClassFields(options) };
   try {
-    const { code, map } = library('esbuild').transformSync(
-      sourceMap === null ? text : text + inlineSourceMap(sourceMap),
-      {
-        loader,
-        target: 'node20.19',
-        keepNames: true,
-        sourcemap: 'external',
-        sourcesContent: false,
-        tsconfigRaw: JSON.stringify({ compilerOptions }),
-      },
-    );
+    const { code, map } = library('esbuild').transformSync(text, {
+      loader,
+      target: 'node26',
+      keepNames: true,
+      sourcemap: 'external',
+      sourcesContent: false,
+      tsconfigRaw: JSON.stringify({ compilerOptions }),
+    });
     return { code, sourceMap: map };
   } catch (failure) {
     const [first] = (failure as Partial<BuildFailure>).errors ?? [];

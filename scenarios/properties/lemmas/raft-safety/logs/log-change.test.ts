@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterEntry, ClusterLog } from '../../../cluster.ts';
 import { lastIndexOf, sameEntry } from '../../../tracking/log-reading.ts';
@@ -13,12 +13,12 @@ describe('LogChange', () => {
     length: entries.length,
   });
 
-  it('finds the same new entries as a comparison of all entries', () => {
+  it('finds the same new entries as a comparison of all entries', async () => {
     const terms = fc.array(fc.nat(2), { maxLength: 8 }).map((steps) => {
       let term = 1;
       return steps.map((step) => (term += step));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(terms, terms, fc.nat(8), fc.nat(3), fc.boolean(), (kept, fresh, keep, drop, share) => {
         const before = view(1, 1, kept.map(noop));
         const prefix = before.entries.slice(0, keep);

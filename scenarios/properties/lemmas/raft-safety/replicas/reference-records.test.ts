@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { replicatedMachine } from '../../../../../core/controller/index.ts';
 import type { ReplicatedState, StatusCommand } from '../../../../../core/controller/index.ts';
@@ -29,8 +29,8 @@ function folded(commands: readonly StatusCommand[]): ReplicatedState {
 }
 
 describe('the reference implementation of status records (S1.1, S1.4)', () => {
-  it('agrees with the core after every command', () => {
-    fc.assert(
+  it('agrees with the core after every command', async () => {
+    await fc.assert(
       fc.property(fc.array(statusCommand, { maxLength: 100 }), (commands) => {
         const fold = new ReferenceStateMachine(2);
         fold.begin(preparedDisk(0).snapshot);
@@ -46,8 +46,8 @@ describe('the reference implementation of status records (S1.1, S1.4)', () => {
     );
   });
 
-  it('continues from a given state', () => {
-    fc.assert(
+  it('continues from a given state', async () => {
+    await fc.assert(
       fc.property(fc.array(statusCommand), statusCommand, (commands, next) => {
         const records = new ReferenceRecords();
         records.begin(folded(commands));
@@ -60,9 +60,9 @@ describe('the reference implementation of status records (S1.1, S1.4)', () => {
     );
   });
 
-  it('has digests that distinguish records, causes and evidence ages, not only statuses', () => {
+  it('has digests that distinguish records, causes and evidence ages, not only statuses', async () => {
     const said = (command: StatusCommand): number => digestOfMachine(folded([command]));
-    fc.assert(
+    await fc.assert(
       fc.property(statusCommand, statusCommand, (a, b) => {
         const told = ({ node, incarnation, online, cause, evidenceAge }: StatusCommand): string =>
           [node, incarnation, online, cause, evidenceAge].join();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../../core/controller/index.ts';
@@ -272,14 +272,14 @@ describe('the reference state machine', () => {
     return values;
   }
 
-  it('applies each (session, sequence) once, in any order of retries', () => {
+  it('applies each (session, sequence) once, in any order of retries', async () => {
     const step = fc.record({
       session: fc.integer({ min: 2, max: 4 }),
       sequence: fc.integer({ min: 1, max: 4 }),
       key: fc.nat(3),
       value: fc.nat(9),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step), (steps) => {
         const fold = new ReferenceStateMachine(4);
         fold.begin(preparedDisk(0).snapshot);
@@ -321,10 +321,10 @@ describe('the reference state machine', () => {
     expect(fold.at(6)?.result).toBeUndefined();
   });
 
-  it('has digests that distinguish different states and sessions', () => {
+  it('has digests that distinguish different states and sessions', async () => {
     const values = fc.array(fc.option(fc.nat(3)), { maxLength: 4 });
     const written = (state: readonly (number | null)[]): string => state.join().replace(/,+$/, '');
-    fc.assert(
+    await fc.assert(
       fc.property(values, values, (a, b) => {
         expect(digestOfMachine(machineWith(...a)) === digestOfMachine(machineWith(...b))).toBe(
           written(a) === written(b),
