@@ -2,10 +2,7 @@ import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { Connection } from './connection.ts';
 
-/**
- * An incremental backup of a database that stays in use. The copy includes all changes up to its last step.
- * SQLite's own backup functions are missing from its WebAssembly build.
- */
+/** An incremental backup of a database that stays in use. The copy includes all changes up to its last step. */
 export class Backup {
   /** Whether the backup file has been written. */
   isDone = false;
