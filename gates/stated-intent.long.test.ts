@@ -198,12 +198,12 @@ it('a scenario that generates everything has the runs of its system', async () =
   expect(await hashOf('generate: [all]')).toBe(alone);
 });
 
-it("a search obeys the system's duplicates, and says that it ignores its order", async () => {
+it("a search obeys the system's duplicates", async () => {
   const check = "always('p', (world) => world.state('a')?.count !== 1)";
-  const parts = `...machines, network: { duplicate: 0, order: 'fifo' }, properties: [${check}]`;
+  const parts = `...machines, network: { duplicate: 0 }, properties: [${check}]`;
   writeTree(sandbox.directory, { 'system.ts': `${PRELUDE}\nexport default defineSystem({ ${parts} });` });
   await sandbox.run(createBackend(sandbox.host()), 'explore', '--system', './system.ts', '--jobs', '1');
-  expect(sandbox.stdout).toMatch(/bounds .*(?:0|no) duplicates[^]*network +a search reorders messages/);
+  expect(sandbox.stdout).toMatch(/bounds .*(?:0|no) duplicates/);
 });
 
 describe('simulate', () => {

@@ -14,8 +14,6 @@ export interface SearchReport {
   readonly scenario: string;
   readonly seed: Seed;
   readonly bounds: Required<SearchBounds>;
-  /** Set if the system states that its network keeps the order of messages, which a search does not. */
-  readonly ignoresOrder?: boolean;
   /** Whether the system's `explore.within` excludes some states from the search. */
   readonly isNarrowed: boolean;
   /**

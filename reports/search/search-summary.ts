@@ -15,9 +15,6 @@ const ONE_TIMING =
 /** The maximum number of names per list in the terminal. `--json` has all of them. */
 const MAX_NAMES = 12;
 
-const REORDERS =
-  "a search reorders messages, although the system states order: 'fifo'; if this path relies on that, only seeds can test the system";
-
 /** Formats the result of a search for the terminal. The first line alone gives the verdict. */
 export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const { failure, progress, scenario } = report;
@@ -110,7 +107,6 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
       'bounds',
       formatBounds(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
-    ['network', report.ignoresOrder === true && report.failure !== null ? REORDERS : ''],
     ['limit hit', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
     ...neverReachedOf(report).map((text, at) => [at === 0 ? 'unreached' : '', text] as const),
     ['clocks', readsClocks(report) && report.failure === null ? ONE_TIMING : ''],

@@ -72,7 +72,6 @@ export async function explore(
     memoryBytes: request.memoryBytes,
     ...outcome,
     isNarrowed: subject.defaults.within !== undefined,
-    ...(subject.statesFifo === true && { ignoresOrder: true }),
     checked,
     failedSeed: failed,
     neverReached:

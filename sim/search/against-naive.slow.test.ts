@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
-import type { StateView } from '../index.ts';
+import type { EventOrder, StateView } from '../index.ts';
 import { selectSteps } from '../primitives/plan/event-order.ts';
 import { runInOrder, searchInThread } from './testing/search-in-thread.ts';
 import type { TestProcess } from './testing/search-in-thread.ts';
@@ -28,6 +28,7 @@ const reaction = fc.record({
 const protocols = fc.record({
   table: fc.array(reaction, { minLength: 3 * VALUES, maxLength: 3 * VALUES }),
   isAlike: fc.boolean(),
+  isFifo: fc.boolean(),
   /** The sorted node values that violate the invariant. */
   forbidden: fc.option(fc.array(fc.nat(VALUES - 1), { minLength: 3, maxLength: 3 }), { freq: 2 }),
   bounds: fc.record({
@@ -77,6 +78,7 @@ function systemOf(protocol: Protocol) {
     );
   return defineSystem({
     nodes: { a: process, b: process, c: process },
+    network: { order: protocol.isFifo ? 'fifo' : 'any' },
     properties: [always('allowed', holds)],
   });
 }
@@ -96,8 +98,12 @@ function* successors(protocol: Protocol, { nodes, network, used }: Plain): Gener
     const { value, to, message, saves } = react(protocol, self, node.value ?? 0, input, from);
     const sent = [...rest, ...to.map((other) => [self, other, message] as const)];
     const after = { value, disk: saves === 'no' ? node.disk : value, isSet: node.isSet && input < 2 };
-    // A delivery without any effect is skipped, because it only consumes a message or a duplicate.
-    if (JSON.stringify(after) !== JSON.stringify(node) || to.length > 0)
+    const isRepeat = (other: number): boolean =>
+      protocol.isFifo &&
+      bounds.duplicates === 'any' &&
+      rest.findLast((each) => each[0] === self && each[1] === other)?.[2] === message;
+    // A delivery without any effect is skipped, because it only consumes or loses messages.
+    if (JSON.stringify(after) !== JSON.stringify(node) || !to.every(isRepeat))
       yield { nodes: nodes.with(self, after), network: sent, used: spent };
     if (mayCrash && saves === 'last' && to.length > 0)
       yield {
@@ -120,9 +126,14 @@ function* successors(protocol: Protocol, { nodes, network, used }: Plain): Gener
   }
   for (const [at, [from, to, message]] of network.entries()) {
     if (nodes[to]?.value === null) continue;
-    yield* step(to, message, from, bounds.duplicates === 'any' ? network : network.toSpliced(at, 1), used);
+    const lost = network.slice(0, at).filter((each) => protocol.isFifo && each[0] === from && each[1] === to);
+    // A later copy of a message has the same effect as the first, and loses more.
+    if (lost.some((each) => each[2] === message)) continue;
+    const kept = network.filter((each) => !lost.includes(each));
+    const others = kept.filter((each) => each !== network[at]);
+    yield* step(to, message, from, bounds.duplicates === 'any' ? kept : others, used);
     if (bounds.duplicates === 1 && used.duplicates === 0)
-      yield* step(to, message, from, network, { ...used, duplicates: 1 });
+      yield* step(to, message, from, kept, { ...used, duplicates: 1 });
   }
 }
 
@@ -135,15 +146,29 @@ const ORDERS = [
   [2, 1, 0],
 ];
 
-function textOf({ bounds }: Protocol, { nodes, network, used }: Plain, order: readonly number[]): string {
+function textOf(
+  { bounds, isFifo }: Protocol,
+  { nodes, network, used }: Plain,
+  order: readonly number[],
+): string {
   const messages = network
     .map(([from, to, message]) => `${order.indexOf(from)}${order.indexOf(to)}${message}`)
-    .sort();
+    .sort((a, b) => a.slice(0, isFifo ? 2 : 3).localeCompare(b.slice(0, isFifo ? 2 : 3)));
   return JSON.stringify([
     order.map((node) => nodes[node]),
-    bounds.duplicates === 'any' ? [...new Set(messages)] : messages,
+    bounds.duplicates === 'any' ? messages.filter((each, at) => each !== messages[at - 1]) : messages,
     used,
   ]);
+}
+
+/** Returns the deliveries of messages that were sent before one that has already arrived on their link. */
+function overtaken(order: EventOrder) {
+  const deliveries = order.filter((step) => step.kind === 'deliver');
+  return deliveries.filter((late, at) =>
+    deliveries
+      .slice(0, at)
+      .some(({ from, node, sent }) => from === late.from && node === late.node && sent > late.sent),
+  );
 }
 
 const DEPTH = 5;
@@ -192,6 +217,7 @@ it('finds the states and the shortest violations that a naive search finds, with
         expect(reduced.found?.order.length).toEqual(expected);
         const order = reduced.found?.order ?? [];
         expect(runInOrder(system, order)).toMatchObject({ violation: { property: 'allowed' } });
+        if (protocol.isFifo) expect(overtaken(order)).toEqual([]);
         for (const spared of order.keys())
           expect(
             runInOrder(system, selectSteps(order, [...order.keys()].toSpliced(spared, 1))).violation,
@@ -211,7 +237,7 @@ it('finds the states and the shortest violations that a naive search finds, with
         if (reduced.transitions < full.transitions) met.spared += 1;
       }
     }),
-    { seed: 43, numRuns: 80 },
+    { seed: 43, numRuns: 160 },
   );
   for (const times of Object.values(met)) expect(times).toBeGreaterThan(3);
 });

@@ -1,9 +1,10 @@
 import { missing } from '../primitives/values/missing.ts';
 import type { EventOrder, OrderedStep } from '../primitives/plan/event-order.ts';
 import { kindOfPayload } from '../primitives/values/payloads.ts';
+import { shareLink } from './fifo-network.ts';
 import type { StepOutcome, Stimulus } from './parts.ts';
 import type { SearchSubject } from './search-subject.ts';
-import type { StateSpace } from './state-space.ts';
+import type { Move, StateSpace } from './state-space.ts';
 
 /** One sent copy of a message. */
 interface Copy {
@@ -21,7 +22,7 @@ export function orderOfPath(
   space: StateSpace,
   path: readonly number[],
 ): EventOrder {
-  const copies: Copy[] = [];
+  let copies: Copy[] = [];
   const record = ({ sent: messages }: StepOutcome, sent: number): void => {
     for (const message of messages) {
       const n =
@@ -29,7 +30,8 @@ export function orderOfPath(
       copies.push({ message, sent, n, hasArrived: false });
     }
   };
-  const stepOf = (stimulus: Stimulus): OrderedStep => {
+  const stepOf = (move: Move): OrderedStep => {
+    const { stimulus } = move;
     const { kind, from, payload } = stimulus;
     const { name: node, process } = nodes[stimulus.node] ?? missing('node');
     if (kind === 'timer') return { kind, node, timer: process.timers[from] ?? missing('timer') };
@@ -37,9 +39,14 @@ export function orderOfPath(
     if (kind !== 'deliver') return { kind, node };
     const own = copies.filter(({ message }) => message === stimulus);
     // The first copy depends on the fewest steps.
-    const copy = (space.keepsMessages ? undefined : own.find(({ hasArrived }) => !hasArrived)) ?? own[0];
+    const copy =
+      (space.keepsMessages || space.isFifo ? undefined : own.find(({ hasArrived }) => !hasArrived)) ?? own[0];
     if (copy === undefined) throw new Error('a message arrives that was never sent');
     copy.hasArrived = true;
+    if (space.isFifo) {
+      const firstLeft = copies.indexOf(copy) + Number(space.consumes(move));
+      copies = copies.filter(({ message }, at) => at >= firstLeft || !shareLink(message, stimulus));
+    }
     const { sent, n } = copy;
     return {
       kind,
@@ -56,7 +63,7 @@ export function orderOfPath(
     const move = space.move(state, code);
     if (move === undefined) throw new Error('a path of the search cannot be replayed');
     const { crashAtSave } = move.outcome;
-    const step = stepOf(move.stimulus);
+    const step = stepOf(move);
     record(move.outcome, position + 1);
     state = space.after(state, move);
     return crashAtSave === 0 ? step : ({ ...step, crashAtSave } as OrderedStep);

@@ -4,6 +4,7 @@ import { NeedWatch } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import { DigestCache, combineDigests } from './digest.ts';
 import type { Digest } from './digest.ts';
+import { addOrdered, afterArrival, afterSending } from './fifo-network.ts';
 import { InvariantChecks } from './invariant-checks.ts';
 import type { InvariantMemory } from './invariant-checks.ts';
 import { NodeSteps } from './node-steps.ts';
@@ -19,7 +20,7 @@ import { Symmetry } from './symmetry.ts';
 export interface SystemState {
   /** The local state of each node, by its index. Its `state` is undefined while the node is down. */
   readonly locals: readonly LocalState[];
-  /** The messages that can be delivered, sorted by digest. */
+  /** The messages that can be delivered, sorted by digest, or as in `fifo-network.ts`. */
   readonly network: readonly Stimulus[];
   /**
    * How much of each search bound the path to this state has consumed: the numbers of requests, crashes,
@@ -71,7 +72,7 @@ interface ExternalEvent {
  *
  * A move is an event with one of its outcomes. Events are numbered by slot: first the external events
  * (timers, requests, crashes and starts), which are the same in every state, and then the state's messages in
- * the order of their digests. A move's code therefore means the same in every thread.
+ * the order of its network. A move's code therefore means the same in every thread.
  *
  * A state's fingerprint is the smallest, over all permutations of interchangeable nodes, of the sum of its
  * components' digests. The sums are updated incrementally, so every change to a state in `after` must have
@@ -97,6 +98,8 @@ export class StateSpace {
   readonly lateStarters: NodeIndex[] = [];
   /** Whether any delivered message can be delivered again. The network is then a set that only grows. */
   readonly keepsMessages: boolean;
+  /** Whether each link keeps the order of its messages. */
+  readonly isFifo: boolean;
   /** The fingerprint that {@link StateSpace.fingerprint} computed last. */
   low = 0;
   high = 0;
@@ -141,6 +144,7 @@ export class StateSpace {
       limit === Infinity ? { low: 0, high: 0 } : combineDigests(-2, at),
     );
     this.keepsMessages = bounds.duplicates === 'any';
+    this.isFifo = subject.statesFifo === true;
     this.sums = this.symmetry.permutations.flatMap(() => [0, 0]);
     const { steps } = this;
     this.externalEvents = subject.nodes.flatMap(({ process, requests }, node) => [
@@ -233,17 +237,27 @@ export class StateSpace {
     const { stimulus, outcome, bound } = move;
     const memory = this.memoryAfter(state, outcome);
     const sums = this.sumsAfter(state, move, memory).slice();
-    let { network, used } = state;
-    if (this.consumes(move)) network = network.toSpliced(network.indexOf(stimulus), 1);
-    for (const message of outcome.sent) {
-      let at = 0;
-      while (at < network.length && comesFirst(network[at] ?? missing('message'), message)) at += 1;
-      if (!this.keepsMessages || network[at] !== message) network = network.toSpliced(at, 0, message);
-    }
+    let { used } = state;
     if (bound !== UNBOUNDED) used = used.with(bound, (used[bound] ?? missing('bound')) + 1);
     if (crashes(move)) used = used.with(CRASHES, (used[CRASHES] ?? missing('bound')) + 1);
     const locals = state.locals.with(stimulus.node, outcome.local);
-    return { locals, network, used, moment: outcome.moment, memory, sums };
+    return { locals, network: this.networkAfter(state, move), used, moment: outcome.moment, memory, sums };
+  }
+
+  private networkAfter({ network }: SystemState, move: Move): readonly Stimulus[] {
+    const { stimulus, outcome } = move;
+    if (this.isFifo) {
+      const left =
+        stimulus.kind === 'deliver' ? afterArrival(network, stimulus, !this.consumes(move)) : network;
+      return afterSending(left, outcome.sent, this.keepsMessages);
+    }
+    let after = this.consumes(move) ? network.toSpliced(network.indexOf(stimulus), 1) : network;
+    for (const message of outcome.sent) {
+      let at = 0;
+      while (at < after.length && comesFirst(after[at] ?? missing('message'), message)) at += 1;
+      if (!this.keepsMessages || after[at] !== message) after = after.toSpliced(at, 0, message);
+    }
+    return after;
   }
 
   private addExternalMoves(state: SystemState, slot: number, moves: Move[]): void {
@@ -267,7 +281,7 @@ export class StateSpace {
     if (this.isStarting(state)) return;
     const code = (this.externalEvents.length + at) << SLOT_SHIFT;
     // Of several equal messages, only the first needs to be delivered.
-    if (!this.keepsMessages && at > 0 && network[at - 1] === message) return;
+    if (this.isFifo ? network.indexOf(message) < at : at > 0 && network[at - 1] === message) return;
     const before = moves.length;
     this.addOutcomes(state, message, code, UNBOUNDED, moves);
     if (this.keepsMessages || moves.length === before) return;
@@ -340,6 +354,11 @@ export class StateSpace {
       add(sums, memory.digests, 1);
       add(sums, state.memory.digests, -1);
     }
+    if (this.isFifo) {
+      addOrdered(sums, state.network, -1);
+      addOrdered(sums, this.networkAfter(state, move), 1);
+      return sums;
+    }
     if (this.consumes(move)) add(sums, stimulus.digests, -1);
     for (let at = 0; at < sent.length; at += 1) {
       const message = sent[at];
@@ -350,7 +369,8 @@ export class StateSpace {
     return sums;
   }
 
-  private consumes({ stimulus, bound }: Move): boolean {
+  /** Whether a move takes its message out of the network. */
+  consumes({ stimulus, bound }: Move): boolean {
     return !this.keepsMessages && stimulus.kind === 'deliver' && bound !== DUPLICATES;
   }
 
@@ -381,6 +401,7 @@ export class StateSpace {
    */
   private isIdle(state: SystemState, outcome: StepOutcome): boolean {
     if (outcome.moment !== state.moment || outcome.hasThrown || outcome.exchanges.length > 0) return false;
+    if (this.isFifo) return afterSending(state.network, outcome.sent, this.keepsMessages) === state.network;
     for (const message of outcome.sent)
       if (!this.keepsMessages || !this.isInNetwork(state, message)) return false;
     return true;

@@ -1,3 +1,4 @@
+import { shareLink } from './fifo-network.ts';
 import type { Stream } from '../primitives/random/stream.ts';
 import type { Stimulus } from './parts.ts';
 import type { Move, StateSpace, SystemState } from './state-space.ts';
@@ -104,7 +105,12 @@ export class Walk {
     if (old.length > 0) return old;
     if (inFlight.length === 0 || random.chance(profile.external))
       return space.movesAt(state, random.pick(profile.slots));
-    const message = inFlight.splice(random.int(0, inFlight.length - 1), 1)[0] as Stimulus;
+    const drawn = random.int(0, inFlight.length - 1);
+    // On a link that keeps its order, a later message would lose all earlier ones.
+    const at = space.isFifo
+      ? inFlight.findIndex((each) => shareLink(each, inFlight[drawn] as Stimulus))
+      : drawn;
+    const message = inFlight.splice(at, 1)[0] as Stimulus;
     if (message.node !== isolatedNode && message.from !== isolatedNode && !random.chance(profile.loss))
       return space.movesOf(state, message);
     this.deferred.push(message);
