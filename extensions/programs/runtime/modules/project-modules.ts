@@ -8,9 +8,11 @@ import type { PatchedFiles } from '../../../../platform/programs/loadable-proces
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
+import { ProjectTypes } from './compile/declared-types.ts';
 import { TransformCache, sha1 } from './compile/transform-cache.ts';
 import type { TransformSettings } from './compile/transform.ts';
 import type { Language } from './compile/transpile.ts';
+import { inlineTypeAliases } from './compile/type-aliases.ts';
 import { ProjectFiles } from './project-files.ts';
 import { packageOf } from './project-layout.ts';
 import type { ProjectLayout } from './project-layout.ts';
@@ -66,6 +68,13 @@ export class ProjectModules {
   readonly mode: NodeMode;
   private readonly patched: PatchedFiles;
   private readonly resolver = new Resolver();
+  private readonly types = new ProjectTypes({
+    resolve: (specifier, importer) => {
+      const found = this.resolve(specifier, importer, 'import');
+      return typeof found === 'string' && TYPESCRIPT_FILE.test(found) ? found : null;
+    },
+    read: (path) => this.read(path),
+  });
   /** The transform cache on the real disk; null if the project has no package folder. */
   private readonly cache: TransformCache | null;
   private readonly replacements: ReadonlyMap<string, string>;
@@ -285,7 +294,8 @@ export class ProjectModules {
     const file = this.realPath(path);
     const settings = this.settingsFor(path, file ?? this.realImporterFor(path), isModule);
     const debugComment = file === null ? undefined : debugCommentFor(file, text);
-    return { path, text, settings, ...(debugComment && { debugComment }) };
+    const inlined = inlineTypeAliases(path, text, settings.compilerOptions, this.types);
+    return { path, text: inlined, settings, ...(debugComment && { debugComment }) };
   }
 
   private settingsFor(

@@ -56,6 +56,21 @@ it.each([
   expect(await logsWith(options, { 'src/main.ts': main })).toEqual([name, name]);
 });
 
+it('gives an imported alias its metadata, as tsc does', async () => {
+  const logs = await logsWith(
+    { experimentalDecorators: true, emitDecoratorMetadata: true },
+    {
+      'src/types/role.ts': "export type Role = 'admin' | 'user';",
+      'src/types/index.ts': "export * from './role';",
+      'src/main.ts': `import { Role } from './types';
+        Object.assign(Reflect, { metadata: (_: string, type: Function) => () => console.log(type.name) });
+        const column = (..._: unknown[]): void => {};
+        class User { @column role: Role }`,
+    },
+  );
+  expect(logs).toEqual(['String']);
+});
+
 it('maps a subpath import with the extension .js to its TypeScript source', async () => {
   const logs = await logsWith(
     {},

@@ -4,6 +4,8 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
+import { ProjectTypes } from '../../../runtime/modules/compile/declared-types.ts';
+import { inlineTypeAliases } from '../../../runtime/modules/compile/type-aliases.ts';
 import { stripTypes } from '../../../runtime/modules/compile/transpile.ts';
 import { decoratorHelpers } from '../../../runtime/modules/legacy-decorators.ts';
 import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
@@ -46,7 +48,18 @@ const REQUIRE =
 function withMetadata(path: string, text: string, resolver: Resolver): string | null {
   const options = TYPESCRIPT_FILE.test(path) && text.includes('@') ? resolver.compilerOptions(path) : {};
   if (options.emitDecoratorMetadata !== true) return null;
-  const stripped = stripTypes(text, path.endsWith('x') ? 'tsx' : 'ts', options);
+  const types = new ProjectTypes({
+    resolve(specifier, importer) {
+      const found = resolver.resolve(importer, specifier, 'import', true);
+      return typeof found === 'string' && TYPESCRIPT_FILE.test(found) ? found : null;
+    },
+    read: (file) => readFileSync(file, 'utf8'),
+  });
+  const stripped = stripTypes(
+    inlineTypeAliases(path, text, options, types),
+    path.endsWith('x') ? 'tsx' : 'ts',
+    options,
+  );
   if (stripped === null) return null;
   const map = JSON.stringify(sourceMapOf(path, text, stripped.sourceMap));
   return `const babelHelpers = lockstep_helpers(); ${stripped.code}

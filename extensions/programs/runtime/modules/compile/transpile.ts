@@ -1,6 +1,5 @@
 import type { BuildFailure, Loader } from 'esbuild';
 import { library } from '../../../../../platform/source/libraries.ts';
-import { inlineTypeAliases } from './type-aliases.ts';
 
 /** The `tsconfig.json` options that affect how a source file is compiled. */
 export interface CompilerOptions {
@@ -58,9 +57,7 @@ export function stripTypes(text: string, lang: Language, options: CompilerOption
   const { jsx, jsxFactory, jsxFragmentFactory, jsxImportSource } = options;
   const strictNullChecks = options.strictNullChecks ?? options.strict ?? false;
   const hasMetadata = options.experimentalDecorators === true && options.emitDecoratorMetadata === true;
-  const source =
-    hasMetadata && (lang === 'ts' || lang === 'tsx') ? inlineTypeAliases(text, lang, strictNullChecks) : text;
-  const { code, map, errors } = library('oxc-transform').transformSync(`module.${lang}`, source, {
+  const { code, map, errors } = library('oxc-transform').transformSync(`module.${lang}`, text, {
     lang,
     sourceType: 'unambiguous',
     sourcemap: true,

@@ -1,5 +1,19 @@
 import { expect, it } from 'vitest';
+import { ProjectTypes } from './declared-types.ts';
 import { inlineTypeAliases } from './type-aliases.ts';
+
+function inlined(text: string, strict = false, files: Record<string, string> = {}) {
+  const types = new ProjectTypes({
+    resolve: (name) => (name in files ? name : null),
+    read: (name) => files[name],
+  });
+  return inlineTypeAliases(
+    'main.ts',
+    text,
+    { experimentalDecorators: true, emitDecoratorMetadata: true, strict },
+    types,
+  );
+}
 
 const DECLARATIONS =
   "let none; const LIST = [-1, 2] as const, MAP = { a: 'x' } satisfies object, SPREAD = { ...MAP }; type Text = string;";
@@ -23,7 +37,7 @@ it.each([
 ])('gives the metadata of a decorator an alias of %s as %s', (type, kind, isStrict = false) => {
   const source = (name: string) =>
     `${DECLARATIONS} export type Alias = ${type}; class A { @field a: ${name} | null; b: Array<1>; c: ${name}; }`;
-  expect(inlineTypeAliases(source('Alias'), 'ts', isStrict)).toBe(source(kind.padEnd(5)));
+  expect(inlined(source('Alias'), isStrict)).toBe(source(kind.padEnd(5)));
 });
 
 it.each([
@@ -35,12 +49,31 @@ it.each([
   ),
   'const L = [1]; type T = (typeof a.L)[0]; class A { @d a: T }',
 ])('leaves a file alone if it has no decorator, an error, or no alias of a known kind: %s', (source) => {
-  expect(inlineTypeAliases(source, 'ts', false)).toBe(source);
+  expect(inlined(source)).toBe(source);
 });
 
 it('keeps the lines of nested references', () => {
   const source = (type: string) => `type List<T> = T[]; class A { @d a: ${type} }`;
-  expect(inlineTypeAliases(source('{ a: List<1> } | List<{\nb: List<1> }>'), 'ts', false)).toBe(
+  expect(inlined(source('{ a: List<1> } | List<{\nb: List<1> }>'))).toBe(
     source(`{ a: []      } | ${'\n[]'.padEnd(20)}`),
   );
+});
+
+it.each([
+  ["export type Role = 'a'", 'string'],
+  ['type Own = 1; export type { Own as Role }', 'number'],
+  ["export { Flag as Role } from 'other'", 'boolean'],
+  ["import { Flag } from 'other'; export type Role = Flag", 'boolean'],
+  ["export * from 'types'; export * from 'other'", 'bigint'],
+  ["import { ROLES } from 'other'; export type Role = (typeof ROLES)[number]", 'string'],
+  ["export { Role } from 'types'", 'Imported'],
+  ["import { Role as Same } from 'types'; export type Role = Same", 'Imported'],
+  ["export { Role } from 'a-package'", 'Imported'],
+  ['export class Role {}', 'Imported'],
+  ['export type Role = ;', 'Imported'],
+])('gives a name that is imported from %j the metadata of %s', (types, kind) => {
+  const other = "export type Flag = true; export type Role = bigint; export const ROLES = ['a'] as const";
+  const source = (type: string) => `import type { Role as Imported } from 'types'; class A { @d a: ${type} }`;
+
+  expect(inlined(source('Imported'), false, { types, other })).toBe(source(kind.padEnd(8)));
 });

@@ -1,5 +1,8 @@
-import type { Expression, Program, TSType } from 'oxc-parser';
+import type { Expression, TSType } from 'oxc-parser';
 import { library } from '../../../../../platform/source/libraries.ts';
+import { parseTypeScript } from './declared-types.ts';
+import type { DeclaredTypes, ProjectTypes } from './declared-types.ts';
+import type { CompilerOptions } from './transpile.ts';
 
 /** For each kind of type that has its own design-time type, a short TypeScript type with the same metadata. */
 const KEYWORDS: Readonly<Partial<Record<TSType['type'], string>>> = {
@@ -14,25 +17,30 @@ const KEYWORDS: Readonly<Partial<Record<TSType['type'], string>>> = {
   TSFunctionType: '(() => 0)',
 };
 
-const ALIAS = /\btype\s+[\p{ID_Continue}$]+\s*[=<]/u;
-
 /**
- * Replaces the references to a file's own type aliases with the kind of type that they stand for, such as `string`. `tsc`
+ * Replaces the references to a project's type aliases with the kind of type that they stand for, such as `string`. `tsc`
  * resolves aliases for decorator metadata, and the compiler that Lockstep uses does not. All lines stay where they are.
  */
-export function inlineTypeAliases(text: string, lang: 'ts' | 'tsx', strictNullChecks: boolean): string {
-  if (!text.includes('@') || !ALIAS.test(text)) return text;
-  const { parseSync, Visitor } = library('oxc-parser');
-  const { program, errors } = parseSync(`module.${lang}`, text, { lang, preserveParens: false });
-  if (errors.length > 0) return text;
-  const types = new LocalTypes(program, strictNullChecks);
+export function inlineTypeAliases(
+  path: string,
+  text: string,
+  options: CompilerOptions,
+  types: ProjectTypes,
+): string {
+  const hasMetadata = options.experimentalDecorators === true && options.emitDecoratorMetadata === true;
+  const program = hasMetadata && text.includes('@') ? parseTypeScript(path, text) : null;
+  if (program === null) return text;
+  const file = types.of(path, program);
+  const isStrict = options.strictNullChecks ?? options.strict ?? false;
   const edits: { readonly start: number; readonly end: number; readonly kind: string }[] = [];
   const replace = (type: TSType): void => {
     if (type.type === 'TSUnionType') type.types.forEach(replace);
-    const kind = type.type === 'TSTypeReference' && types.isAlias(type) ? types.kindOf(type) : undefined;
+    const kind = file.alias(nameOf(type)) && kindOf(type, file, isStrict, []);
     if (kind !== undefined) edits.push({ start: type.start, end: type.end, kind });
   };
-  new Visitor({ TSTypeAnnotation: ({ typeAnnotation }) => replace(typeAnnotation) }).visit(program);
+  new (library('oxc-parser').Visitor)({
+    TSTypeAnnotation: ({ typeAnnotation }) => replace(typeAnnotation),
+  }).visit(program);
   let [result, copied] = ['', 0];
   for (const { start, end, kind } of edits.sort((a, b) => a.start - b.start)) {
     if (start < copied) continue;
@@ -58,63 +66,48 @@ function kindOfValue(value: { readonly type: string } | null): string | undefine
   return kind === 'object' ? undefined : kind;
 }
 
-/** The type aliases and constants at the top level of a file. */
-class LocalTypes {
-  private readonly aliases = new Map<string, TSType>();
-  private readonly constants = new Map<string, Expression>();
-  private readonly strictNullChecks: boolean;
+/** Returns the name to which a type refers, or an empty string. */
+function nameOf(type: TSType): string {
+  return type.type === 'TSTypeReference' && type.typeName.type === 'Identifier' ? type.typeName.name : '';
+}
 
-  constructor({ body }: Program, strictNullChecks: boolean) {
-    this.strictNullChecks = strictNullChecks;
-    for (const statement of body) {
-      const declared = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
-      if (declared?.type === 'TSTypeAliasDeclaration')
-        this.aliases.set(declared.id.name, declared.typeAnnotation);
-      if (declared?.type !== 'VariableDeclaration') continue;
-      for (const { id, init } of declared.declarations)
-        if (id.type === 'Identifier' && init !== null) this.constants.set(id.name, init);
-    }
+/** Returns a type of {@link KEYWORDS}, or undefined if the metadata is `Object`. `within` has the enclosing aliases. */
+function kindOf(
+  type: TSType,
+  file: DeclaredTypes,
+  isStrict: boolean,
+  within: readonly TSType[],
+): string | undefined {
+  const kindOfPart = (part: TSType): string | undefined => kindOf(part, file, isStrict, within);
+  if (type.type === 'TSTypeReference') {
+    const aliased = file.alias(nameOf(type));
+    if (aliased === undefined) return ['Array', 'ReadonlyArray'].includes(nameOf(type)) ? '[]' : undefined;
+    const { node } = aliased;
+    return within.includes(node) ? undefined : kindOf(node, aliased.file, isStrict, [...within, node]);
   }
+  if (type.type === 'TSLiteralType') return kindOfValue(type.literal);
+  if (type.type === 'TSUnionType') {
+    const isKept = (each: TSType): boolean =>
+      isStrict || (each.type !== 'TSNullKeyword' && each.type !== 'TSUndefinedKeyword');
+    return commonKind(type.types.filter(isKept).map(kindOfPart));
+  }
+  // A branded type, such as `string & { brand: 'id' }`.
+  if (type.type === 'TSIntersectionType') return type.types.map(kindOfPart).find(Boolean);
+  if (type.type === 'TSTypeOperator')
+    return type.operator === 'readonly' ? kindOfPart(type.typeAnnotation) : undefined;
+  if (type.type === 'TSIndexedAccessType') return kindOfMembers(type.objectType, file);
+  return KEYWORDS[type.type];
+}
 
-  isAlias({ typeName }: TSType & { readonly type: 'TSTypeReference' }): boolean {
-    return typeName.type === 'Identifier' && this.aliases.has(typeName.name);
-  }
-
-  /** Returns a type of {@link KEYWORDS}, or undefined if the metadata is `Object`. `within` has the enclosing aliases. */
-  kindOf(type: TSType, within: readonly string[] = []): string | undefined {
-    if (type.type === 'TSTypeReference') {
-      const name = type.typeName.type === 'Identifier' ? type.typeName.name : '';
-      const aliased = this.aliases.get(name);
-      if (aliased === undefined) return name === 'Array' || name === 'ReadonlyArray' ? '[]' : undefined;
-      return within.includes(name) ? undefined : this.kindOf(aliased, [...within, name]);
-    }
-    if (type.type === 'TSLiteralType') return kindOfValue(type.literal);
-    if (type.type === 'TSUnionType') {
-      const isDropped = (each: TSType): boolean =>
-        !this.strictNullChecks && (each.type === 'TSNullKeyword' || each.type === 'TSUndefinedKeyword');
-      return commonKind(
-        type.types.filter((each) => !isDropped(each)).map((each) => this.kindOf(each, within)),
-      );
-    }
-    // A branded type, such as `string & { brand: 'id' }`.
-    if (type.type === 'TSIntersectionType')
-      return type.types.map((each) => this.kindOf(each, within)).find(Boolean);
-    if (type.type === 'TSTypeOperator')
-      return type.operator === 'readonly' ? this.kindOf(type.typeAnnotation, within) : undefined;
-    if (type.type === 'TSIndexedAccessType') return this.kindOfMembers(type.objectType);
-    return KEYWORDS[type.type];
-  }
-
-  /** Returns the kind of the values of a constant array or object, for types such as `(typeof ROLES)[number]`. */
-  private kindOfMembers(type: TSType): string | undefined {
-    if (type.type !== 'TSTypeQuery' || type.exprName.type !== 'Identifier') return undefined;
-    let value = this.constants.get(type.exprName.name);
-    while (value?.type === 'TSAsExpression' || value?.type === 'TSSatisfiesExpression')
-      value = value.expression;
-    if (value?.type === 'ArrayExpression') return commonKind(value.elements.map(kindOfValue));
-    if (value?.type !== 'ObjectExpression') return undefined;
-    return commonKind(
-      value.properties.map((each) => (each.type === 'Property' ? kindOfValue(each.value) : undefined)),
-    );
-  }
+/** Returns the kind of the values of a constant array or object, for types such as `(typeof ROLES)[number]`. */
+function kindOfMembers(type: TSType, file: DeclaredTypes): string | undefined {
+  if (type.type !== 'TSTypeQuery' || type.exprName.type !== 'Identifier') return undefined;
+  let value = file.constant(type.exprName.name)?.node;
+  while (value?.type === 'TSAsExpression' || value?.type === 'TSSatisfiesExpression')
+    value = value.expression;
+  if (value?.type === 'ArrayExpression') return commonKind(value.elements.map(kindOfValue));
+  if (value?.type !== 'ObjectExpression') return undefined;
+  return commonKind(
+    value.properties.map((each) => (each.type === 'Property' ? kindOfValue(each.value) : undefined)),
+  );
 }
