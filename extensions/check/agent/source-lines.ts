@@ -79,7 +79,9 @@ export class SourceLines {
     session.post('Debugger.enable');
     for (const [path, { scriptId, sourceMapURL = '' }] of scripts) {
       if (this.mappers.has(path)) continue;
-      if (sourceMapURL !== '') this.mappers.set(path, () => throughMap(path, sourceMapURL));
+      const ofVitest = vitestMapOf(path);
+      if (ofVitest !== undefined) this.mappers.set(path, () => throughMap(path, ofVitest));
+      else if (sourceMapURL !== '') this.mappers.set(path, () => throughUrl(path, sourceMapURL));
       else
         session.post('Debugger.getScriptSource', { scriptId }, (error, result) => {
           if (error === null) this.mappers.set(path, () => ifUnchanged(path, result.scriptSource));
@@ -89,10 +91,31 @@ export class SourceLines {
   }
 }
 
-function throughMap(path: string, url: string): Mapper {
+/** The part of a vitest worker's state that has the modules which it has compiled. */
+interface VitestWorker {
+  readonly evaluatedModules?: {
+    readonly fileToModulesMap: ReadonlyMap<
+      string,
+      Iterable<{ readonly meta?: { readonly sourceMap?: string } }>
+    >;
+  };
+}
+
+/** Returns a file's source map as JSON, if vitest keeps it apart from the code, as version 5 does. */
+function vitestMapOf(path: string): string | undefined {
+  const worker = Reflect.get(globalThis, '__vitest_worker__') as VitestWorker | undefined;
+  const [module] = worker?.evaluatedModules?.fileToModulesMap.get(path) ?? [];
+  return module?.meta?.sourceMap;
+}
+
+function throughUrl(path: string, url: string): Mapper {
   const [, inline] = /^data:[^,]*;base64,(.*)$/s.exec(url) ?? [];
   const mapFile = inline === undefined ? resolve(dirname(path), decodeURIComponent(url)) : path;
-  const text = (inline === undefined ? readFileSync(mapFile) : Buffer.from(inline, 'base64')).toString();
+  const bytes = inline === undefined ? readFileSync(mapFile) : Buffer.from(inline, 'base64');
+  return throughMap(mapFile, bytes.toString());
+}
+
+function throughMap(mapFile: string, text: string): Mapper {
   const payload = JSON.parse(text) as Partial<SourceMapPayload>;
   const map = new SourceMap(payload as SourceMapPayload);
   const fileOf = (source: string): string =>

@@ -31,7 +31,8 @@ const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
 const TEST_FILES = `URL[Symbol.for('${TEST_FILES_KEY}')]`;
 const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
 
-const VITEST_SPY = /[\\/]@vitest[\\/]spy[\\/]dist[\\/]index\.js(?:\?|$)/;
+const VITEST_SPY =
+  /[\\/](?:@vitest[\\/]spy[\\/]dist[\\/]index|vitest[\\/]dist[\\/]chunks[\\/]spy\.[\w-]+)\.js(?:\?|$)/;
 const SINON = /[\\/]sinon[\\/](?:lib[\\/]sinon[\\/]stub|pkg[\\/]sinon[\w-]*)\.c?js(?:\?|$)/;
 const STUB = `(${HOOKS}?.stub ?? ((_stub, use) => use()))`;
 const reportRoute = (path: string, application: string): string =>
@@ -103,6 +104,11 @@ const PATCHES = [
   {
     file: VITEST_SPY,
     find: /(?<![\w.])((?:config\.)?once(?:Mock)?Implementations)\.shift\(\)/,
+    insert: `${STUB}($1, () => $&)`,
+  },
+  {
+    file: VITEST_SPY,
+    find: /\bArrayPrototypeShift\((config\.onceMockImplementations)\)/,
     insert: `${STUB}($1, () => $&)`,
   },
   // A stub of sinon may have a behaviour for each of its calls.

@@ -104,7 +104,7 @@ it('names a route whose only writes begin later than it waits', async () => {
       await new Promise((done) => setTimeout(done, 2000));
     });`);
   expect(unchecked).toEqual([
-    { route: 'POST /queued', reason: expect.stringContaining('only after its response') as string },
+    { route: 'POST /queued', reason: expect.stringContaining('writes after its response') as string },
   ]);
 });
 

@@ -23,7 +23,7 @@ const PACKAGES = [
   ],
 ];
 const INSTALLED = clientFolder('in-place-runners');
-const VITEST_4 = join(import.meta.dirname, '../../../node_modules/vitest/vitest.mjs');
+const VITEST_5 = join(import.meta.dirname, '../../../node_modules/vitest/vitest.mjs');
 
 const servers = new ShopServers();
 
@@ -127,8 +127,8 @@ it.each([
   ['hono', JEST, 'cjs', "jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });"],
   ['supertest', `vitest ${VITEST} --pool forks`, 'esm', FAKE_TIMERS],
   ['hono', `vitest ${VITEST} --pool threads`, 'esm', ''],
-  ['fastify', `node ${VITEST_4} ${VITEST} --pool threads`, 'esm', ''],
-  ['hono', `node ${VITEST_4} ${VITEST}`, 'esm', ''],
+  ['fastify', `node ${VITEST_5} ${VITEST} --pool threads`, 'esm', ''],
+  ['hono', `node ${VITEST_5} ${VITEST}`, 'esm', ''],
   ['hapi', 'mocha --timeout 2000 shop.test.*', 'cjs', ''],
   ['supertest', 'nyc --cache=false mocha --timeout 2000 shop.test.*', 'cjs', ''],
   ['hono', 'node --test shop.test.mjs', 'esm', NODE_TEST],
@@ -149,7 +149,7 @@ it.each([
   },
 );
 
-it.each([`vitest ${VITEST}`, `node ${VITEST_4} ${VITEST}`])(
+it.each([`vitest ${VITEST}`, `node ${VITEST_5} ${VITEST}`])(
   'shows the lines of TypeScript under %s',
   async (line) => {
     const directory = projectWith({
@@ -184,7 +184,7 @@ it.each([
     'mocha shop.test.js',
     `${sinon}.stub(shop.login, 'userOf').returns(null).onFirstCall().returns('ann');`,
   ]),
-  [`node ${VITEST_4} ${VITEST}`, ONCE],
+  [`node ${VITEST_5} ${VITEST}`, ONCE],
   [
     'mocha shop.test.js',
     `require('nock')('http://login.test').get('/').reply(200, 'ann');
