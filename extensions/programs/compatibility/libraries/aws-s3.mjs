@@ -24,7 +24,7 @@ async function conditions() {
   assert.deepEqual([head.ContentLength, head.Metadata], [6, { order: '7' }]);
 }
 
-/** The client writes a stream in small chunks, which Node 24 joins. */
+/** The client writes a stream in small chunks, which Node joins. */
 async function streams() {
   await s3.putObject({ Bucket, Key: '2026/1', Body: Readable.from(['one ', 'two']), ContentLength: 7 });
   await s3.copyObject({ Bucket, Key: '2026/2', CopySource: 'invoices/2026/1' });

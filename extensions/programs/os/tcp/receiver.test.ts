@@ -61,3 +61,28 @@ it.each([
     announcesRoom: receiver.resume(),
   }).toEqual(expected);
 });
+
+function withReader() {
+  const [receiver, reads] = [new Receiver(), [] as number[]];
+  receiver.reader = { received: (data) => reads.push(data.length) > 0, ended() {} };
+  return { receiver, reads };
+}
+
+it('delivers a segment that fills a gap in one read with those behind it', () => {
+  const { receiver, reads } = withReader();
+
+  receiver.accept(2, 'cde');
+  receiver.accept(0, 'ab');
+
+  expect(reads).toEqual([5]);
+});
+
+it('delivers the segments that have waited in reads of 64 KiB', () => {
+  const { receiver, reads } = withReader();
+
+  receiver.pause();
+  for (const at of [0, 30_000, 60_000]) receiver.accept(at, 'x'.repeat(30_000));
+  receiver.resume();
+
+  expect(reads).toEqual([65_536, 24_464]);
+});

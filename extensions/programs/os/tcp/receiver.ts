@@ -4,6 +4,9 @@ export const WINDOW_BYTES = 65_536;
 /** Hard limit of unread bytes: data beyond the window is accepted up to this size. */
 const MAX_UNREAD = 4 * 2 ** 20;
 
+/** The most that one read returns, as in Node. */
+const READ_BYTES = 65_536;
+
 /** The consumer of a connection's data. */
 export interface Reader {
   /** Returns false for backpressure; {@link Receiver.resume} is then called later. */
@@ -26,9 +29,8 @@ export class Receiver {
   private finSequence: number | null = null;
   /** Out-of-order segments by sequence number; null until the first. */
   private outOfOrder: Map<number, string> | null = null;
-  /** In-order data that the reader has not got yet. `unreadBytes` is its total length. */
-  private unread: string[] = [];
-  private unreadBytes = 0;
+  /** In-order data that the reader has not got yet. */
+  private unread = '';
   /** False after `pause` or the reader's backpressure, until `resume`. */
   private isFlowing = true;
   /** True from `pause` until `resume`. Unlike backpressure, it holds back EOF even if no data is unread. */
@@ -38,11 +40,11 @@ export class Receiver {
 
   /** The free receive window, in bytes. */
   get window(): number {
-    return Math.max(0, WINDOW_BYTES - this.unreadBytes);
+    return Math.max(0, WINDOW_BYTES - this.unread.length);
   }
 
   get hasUnread(): boolean {
-    return this.unreadBytes > 0;
+    return this.unread.length > 0;
   }
 
   /** Whether data at this sequence number is the next, and nothing has overtaken it. */
@@ -52,36 +54,36 @@ export class Receiver {
   }
 
   accept(sequence: number, data: string): void {
-    if (this.unreadBytes >= MAX_UNREAD) return;
+    if (this.unread.length >= MAX_UNREAD) return;
     if (sequence > this.nextSequence) {
       // A retransmission may be longer than the original segment.
       this.outOfOrder ??= new Map();
       if (data.length > (this.outOfOrder.get(sequence)?.length ?? 0)) this.outOfOrder.set(sequence, data);
       return;
     }
-    const before = this.nextSequence;
-    this.append(sequence, data);
-    if (this.nextSequence === before) return;
-    if (this.outOfOrder !== null) this.appendOutOfOrder(this.outOfOrder);
-    this.deliverEof();
+    const fresh = this.advance(sequence, data);
+    if (fresh === '') return;
+    this.unread += this.outOfOrder === null ? fresh : fresh + this.takeOutOfOrder(this.outOfOrder);
+    this.deliverUnread();
   }
 
-  /** Appends the out-of-order segments that are now in sequence. */
-  private appendOutOfOrder(outOfOrder: Map<number, string>): void {
+  /** Removes the out-of-order segments that are now in sequence, and returns their new data. */
+  private takeOutOfOrder(outOfOrder: Map<number, string>): string {
+    let data = '';
     while (outOfOrder.size > 0) {
       const next = [...outOfOrder.keys()].find((position) => position <= this.nextSequence);
       if (next === undefined) break;
-      this.append(next, outOfOrder.get(next) ?? '');
+      data += this.advance(next, outOfOrder.get(next) ?? '');
       outOfOrder.delete(next);
     }
+    return data;
   }
 
-  /** Appends the part of a segment that is new. */
-  private append(sequence: number, data: string): void {
-    if (sequence + data.length <= this.nextSequence) return;
-    const fresh = sequence === this.nextSequence ? data : data.slice(this.nextSequence - sequence);
+  /** Moves `nextSequence` past a segment, and returns the part of it that is new. */
+  private advance(sequence: number, data: string): string {
+    const fresh = data.slice(this.nextSequence - sequence);
     this.nextSequence += fresh.length;
-    this.deliver(fresh);
+    return fresh;
   }
 
   /** Handles a FIN at this sequence number. */
@@ -110,24 +112,16 @@ export class Receiver {
     return !isOn && this.deliverUnread();
   }
 
+  /** A read returns all bytes that have arrived, whichever segments they came in. */
   private deliverUnread(): boolean {
-    const { unread } = this;
     const wasWindowLow = this.window < WINDOW_BYTES / 2;
-    this.unread = [];
-    this.unreadBytes = 0;
-    for (const data of unread) this.deliver(data);
+    while (this.hasUnread && this.isFlowing && !this.isHeldBack && this.reader !== null) {
+      const data = this.unread.slice(0, READ_BYTES);
+      this.unread = this.unread.slice(READ_BYTES);
+      this.isFlowing = this.reader.receivedText?.(data) ?? this.reader.received(Buffer.from(data, 'latin1'));
+    }
     this.deliverEof();
     return wasWindowLow;
-  }
-
-  private deliver(data: string): void {
-    const { reader } = this;
-    if (this.isFlowing && !this.isHeldBack && reader !== null) {
-      this.isFlowing = reader.receivedText?.(data) ?? reader.received(Buffer.from(data, 'latin1'));
-      return;
-    }
-    this.unread.push(data);
-    this.unreadBytes += data.length;
   }
 
   private deliverEof(): void {
