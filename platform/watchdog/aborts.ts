@@ -18,6 +18,9 @@ export interface Supervision {
 /** Undefined if the process has no supervisor. */
 export const supervision = getEnvironmentData('lockstep.supervision') as Supervision | undefined;
 
+/** The exit code of a process that has aborted. */
+const ABORT_CODE = 134;
+
 const running = { seed: '', step: '' };
 
 function record(change: Partial<typeof running>): void {
@@ -51,4 +54,14 @@ export function enterStep(start: number, event: number): boolean {
 /** Records that the step of {@link enterStep} has ended. */
 export function leaveStep(): void {
   if (running.step !== '') record({ step: '' });
+}
+
+/**
+ * Node ends only the thread whose heap is full. This ends a supervised process as V8 would, so that the supervisor finds
+ * the step. It returns for any other error.
+ */
+export function abortIfOutOfMemory(error: NodeJS.ErrnoException): void {
+  if (supervision === undefined || error.code !== 'ERR_WORKER_OUT_OF_MEMORY') return;
+  writeSync(process.stderr.fd, `${error.message}\n`);
+  process.exit(ABORT_CODE);
 }

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 import { withInheritedInspector } from '../../platform/debugger.ts';
+import { abortIfOutOfMemory } from '../../platform/watchdog/aborts.ts';
 import type { StartThreads } from '../host/host.ts';
 
 /** Starts worker threads with Piscina. `program` is the path of the module whose default export runs each task. */
@@ -23,6 +24,11 @@ export function piscinaThreads(program: string): StartThreads {
     );
     // The caller of a task gets the error that ended its thread. An error between tasks ends the next task as well.
     pool.on('error', () => undefined);
-    return { run: (task) => pool.run(task), destroy: () => pool.destroy() };
+    const run = (task: unknown): Promise<unknown> =>
+      pool.run(task).catch((error: Error) => {
+        abortIfOutOfMemory(error);
+        throw error;
+      });
+    return { run, destroy: () => pool.destroy() };
   };
 }

@@ -101,6 +101,10 @@ it.each([
   expect(campaign(handler, jobs, '60', heapMb)).toContain('exhausts the memory');
 });
 
+it.each([1, 2])('blames a program that asks for more memory than any machine has, with %i jobs', (jobs) => {
+  expect(campaign('new ArrayBuffer(2 ** 50)', jobs, '60')).toContain('no-crash');
+});
+
 /** Runs the command on a program that aborts V8 in some seeds, but not in the run without faults. */
 function withAbort(...options: string[]) {
   const cwd = temporaryProject({
