@@ -13,7 +13,7 @@ import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 /** The keys of the faults that send a program its signal. */
 const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
 
-/** A shutdown that waits for a server this long without a break is being held up. */
+/** A shutdown that waits for a peer this long without a break is being held up. */
 const MIN_WAIT = SECOND;
 
 /** What a program has done since its signal. */
@@ -22,6 +22,8 @@ interface Shutdown {
   waitsSince: Micros | null;
   /** The longest wait that has ended. */
   longestWait: Micros;
+  /** Whether it still has the connection of a client that has vanished in a power loss. */
+  hasVanishedClient: boolean;
   /** The ports of its connections to servers. */
   readonly ports: Set<number>;
 }
@@ -66,6 +68,9 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     const shutdown = this.shutdownOf(program);
     const connections = program.kernel.ports.established.filter(({ side }) => side === 'client');
     for (const { sender } of connections) shutdown.ports.add(sender);
+    shutdown.hasVanishedClient = halfOpenConnections(this.view, program, 'server').some(
+      ({ peer, awaitsResponse }) => !awaitsResponse && this.view.starts(peer) > 1,
+    );
     shutdown.longestWait = this.longestWaitOf(shutdown);
     shutdown.waitsSince = connections.some(({ awaitsResponse }) => awaitsResponse)
       ? (shutdown.waitsSince ?? this.view.now)
@@ -82,6 +87,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
     if (hasFault(signalledAt, (other) => contacts.mayNeed(node, other))) return true;
     const shutdown = this.shutdownOf(program);
+    if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
     const isStalled =
       (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt || this.longestWaitOf(shutdown) >= MIN_WAIT;
     if (!isStalled) return false;
@@ -101,7 +107,12 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   }
 
   private shutdownOf(program: RunningProgram): Shutdown {
-    const shutdown = this.shutdowns.get(program) ?? { waitsSince: null, longestWait: 0, ports: new Set() };
+    const shutdown = this.shutdowns.get(program) ?? {
+      waitsSince: null,
+      longestWait: 0,
+      hasVanishedClient: false,
+      ports: new Set(),
+    };
     this.shutdowns.set(program, shutdown);
     return shutdown;
   }
@@ -122,10 +133,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
         ({ kernel }) => isNeeded(kernel.self) && kernel.ports.peersInBackoff.some(isNeeded),
       ) ||
       (endOfSilence(view, node) > view.now && awaitsSilence(view, node)) ||
-      // The other end of these has vanished in a power loss. A server that has responded can close its end.
-      halfOpenConnections(view, program, 'server').some(
-        ({ peer, awaitsResponse }) => !awaitsResponse && view.starts(peer) > 1,
-      ) ||
+      // The server of these has vanished in a power loss.
       halfOpenConnections(view, program).some(
         ({ peer, awaitsResponse }) => awaitsResponse && view.starts(peer) > 1,
       ) ||

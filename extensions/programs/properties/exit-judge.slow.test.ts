@@ -247,3 +247,24 @@ it('does not excuse a shutdown that waits for a lock of its own transaction', as
   });
   expect(run.violation?.seen).toContain('app ended with exit code 1');
 });
+
+it.each([
+  ['waits for that connection', undefined, FORCED_EXIT],
+  ['does not wait', 'no-crash', 'setTimeout(() => process.exit(1), 10)'],
+  ['has closed that connection', 'no-crash', `socket.destroy(); ${FORCED_EXIT}`],
+])(
+  'judges a failed shutdown after a client has lost its power, if it %s',
+  async (_name, property, handler) => {
+    const app = programWith(`import net from 'node:net';
+    let socket;
+    process.on('SIGTERM', () => { ${handler} });
+    net.createServer((accepted) => (socket = accepted.resume())).listen(80);`);
+    const peer = programWith(`import net from 'node:net';
+    setInterval(() => {}, 60_000);
+    if (new Date().getSeconds() === 0) setTimeout(() => net.connect(80, 'app').write('?'), 1000);`);
+    const run = await observedRun(defineSystem({ nodes: { app, peer }, duration: 40 * SECOND }), {
+      faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'peer', for: SECOND } }, STOP],
+    });
+    expect(run.violation?.property).toBe(property);
+  },
+);
