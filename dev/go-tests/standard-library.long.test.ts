@@ -16,7 +16,7 @@ function statusesOf(
   // Some of Go's tests skip themselves with several processors.
   args.push('--env', 'GOMAXPROCS=1');
   const { stdout, stderr } = spawnSync(process.execPath, [resolve('cli/launch.mjs'), 'sim', ...args], {
-    cwd: temporaryProject({ 'go.mod': 'module example.com/empty\n\ngo 1.26\n' }),
+    cwd: temporaryProject({ 'go.mod': 'module example.com/empty\n\ngo 1.27\n' }),
     // With a C compiler, the tests that need cgo would be listed as not run.
     env: { ...process.env, CGO_ENABLED: '0' },
     encoding: 'utf8',

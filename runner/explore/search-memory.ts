@@ -31,7 +31,7 @@ const YOUNG_CHECK_MS = 100;
 
 /**
  * Runs `work` with V8's heap growth limited to 30 % in all threads. By default, a heap grows to four times
- * its live data before a collection, and Node 24 lets the young generation grow to 128 MB.
+ * its live data before a collection, and Node lets the young generation grow to 128 MB.
  */
 export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
   setFlagsFromString('--heap-growing-percent=30');

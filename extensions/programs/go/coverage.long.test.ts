@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { buildGoPackage } from './compile/build.ts';
 
-const MODULE = 'module example.com/app\n\ngo 1.26\n';
+const MODULE = 'module example.com/app\n\ngo 1.27\n';
 
 const PROJECT = {
   'go.mod': `${MODULE}\nrequire example.com/lib v0.0.0\n\nreplace example.com/lib => ./lib\n`,

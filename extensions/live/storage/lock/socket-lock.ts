@@ -9,7 +9,7 @@ import { shortPathOf } from './short-path.ts';
 
 const SOCKET_NAME = /^lock-[0-9a-f]{16}$/;
 
-/** The longest path of a socket on macOS, in bytes. Linux allows 107. Node 20 silently truncates a longer one. */
+/** The longest path of a socket on macOS, in bytes. Linux allows 107. */
 const MAX_PATH_BYTES = 103;
 
 /** Whoever can enter the folder may connect. Otherwise, a socket that root has left would keep the owner out. */

@@ -120,7 +120,6 @@ const pending = timed(turn)();
 console.log(histogram.count, await pending, await turn(), histogram.count);
 first.disconnect();
 
-// With more room than this, Node 20 adds the waiting entries repeatedly.
 await printTable(
   'full buffer',
   async (limit) => {
