@@ -63,6 +63,7 @@ class Wire {
 /** Reads all incoming data, or pauses after each chunk until it is resumed. */
 class Listener implements ConnectionUser {
   text = '';
+  reads = 0;
   hasEnded = false;
   failure: FailureCode | null = null;
   isSlow = false;
@@ -73,6 +74,7 @@ class Listener implements ConnectionUser {
   }
   received(data: Buffer): boolean {
     this.text += data.toString('latin1');
+    this.reads += 1;
     return !this.isSlow;
   }
   ended(): void {
@@ -157,7 +159,7 @@ describe('a connection', () => {
     while (wire.ends.client.write(chunk)) written += 1;
     expect(written).toBeLessThan(10);
     wire.run(20 * SECOND);
-    expect(server.text.length).toBeLessThanOrEqual(16_384);
+    expect(server.reads).toBe(1);
     for (let at = 21; at < 200; at += 1) {
       wire.ends.server.resume();
       wire.run(at * SECOND);

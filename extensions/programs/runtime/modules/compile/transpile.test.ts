@@ -20,7 +20,7 @@ it.each<[Language, CompilerOptions, boolean]>([
 );
 
 const METADATA = { experimentalDecorators: true, emitDecoratorMetadata: true };
-const DECORATED = 'type Text = string | null; class A { @d a: Text }';
+const DECORATED = 'class A { @d a: string | null }';
 
 it.each<[string, CompilerOptions, RegExp]>([
   ['<></>', {}, /React\.createElement\(React\.Fragment/],
