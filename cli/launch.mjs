@@ -12,6 +12,8 @@ import { setEnvironmentData } from 'node:worker_threads';
 process.on('uncaughtException', fail);
 const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;
+/** The major version in `engines`. With an older Node, a program would get a mix of two versions' behaviour. */
+const MIN_NODE = 26;
 const NOT_BEGUN = 'interrupted before the command began';
 const STOPS = ['SIGINT', 'SIGTERM'];
 /** How often this process has got one of those signals. */
@@ -29,6 +31,8 @@ const shellWatch = !isSupervised && isWholeNpmScript() ? stopWithParent() : unde
 // file system threads, the command waits for its bundle forever. Any further request wakes them.
 setInterval(() => stat('.', () => undefined), 1_000).unref();
 try {
+  if (Number.parseInt(process.versions.node) < MIN_NODE)
+    end('usage', `Lockstep needs Node ${MIN_NODE} or newer, and this is Node ${process.versions.node}.`, 2);
   const [entry = ''] = process.argv.splice(2, 1);
   const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
   if (!isCheckout && !existsSync(new URL('../dist/command.mjs', import.meta.url))) end('usage', NOT_BUILT, 2);
