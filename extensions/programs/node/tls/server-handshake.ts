@@ -168,8 +168,8 @@ export class ServerHandshake implements Negotiator {
   }
 
   /**
-   * Continues the handshake with the secure context that was selected for the client's server name. Its
-   * certificates replace the server's, if it has any.
+   * Continues the handshake with the secure context that was selected for the client's server name. If
+   * that context has certificates, they replace those of the server.
    */
   private switchContext(context: SecureContext): void {
     const found = chainsOf(context);
