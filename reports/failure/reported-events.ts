@@ -25,12 +25,13 @@ export class ReportedEvents<T extends ProcessTypes> {
   private readonly duplicates = new DuplicateDetector();
   private readonly whole = new WeakMap<object, unknown>();
 
-  constructor(formatters: ReportFormatters = {}) {
+  /** Only `stateChange` and `changesRole` need the state before and after each event. */
+  constructor(formatters: ReportFormatters = {}, keepsStates = true) {
     this.formatters = formatters;
     this.watch = (view) => ({
       onStep: (_node: NodeIndex, before: unknown, after: unknown) => {
         if (before === after) return;
-        this.states.set(view.events, { before, after });
+        if (keepsStates) this.states.set(view.events, { before, after });
         // The start of a node is shown anyway.
         if (before === undefined) return;
         const next = formatters.label?.(after);

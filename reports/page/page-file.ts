@@ -59,8 +59,8 @@ function selfExtracting(script: string): string {
 }
 
 function compress(data: Uint8Array | string): string {
-  // A low `memLevel` gives short blocks, whose codes fit each column better.
-  return toBase85(gzipSync(data, { level: 9, memLevel: 6 }));
+  // A low `memLevel` gives short blocks, whose codes fit each column better. A higher level saves 1 %, in four times the time.
+  return toBase85(gzipSync(data, { memLevel: 6 }));
 }
 
 function bytesOf(run: PageRun, { head, columns }: RecordedRun, mask: Mask): Uint8Array {

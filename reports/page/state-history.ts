@@ -1,5 +1,6 @@
 import { traceLine } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { unsigned } from './encoding/byte-writer.ts';
 import type { ByteWriter } from './encoding/byte-writer.ts';
 import type { StringTable } from './encoding/string-table.ts';
@@ -28,11 +29,9 @@ const PLAIN = 0;
 /** One value within a node's state, with its change history and its nested values. */
 class ValueNode {
   readonly children = new Map<string, ValueNode>();
-  /**
-   * The changes as a flat list of pairs: the number of versions since the previous change, and the new value's
-   * code.
-   */
-  readonly changes: number[] = [];
+  /** For each change, the number of versions since the previous one, and the new value's code. */
+  readonly distances: number[] = [];
+  readonly codes: number[] = [];
   shape: typeof GONE | typeof PLAIN | typeof OBJECT | typeof LIST = GONE;
   /**
    * The last recorded value. For an object it is the reference, which successive states share while the
@@ -44,12 +43,18 @@ class ValueNode {
    * that it is unchanged.
    */
   length = 0;
+  /** The keys of the last recorded object, and the children with these names. Most states have the keys of the one before. */
+  keys: readonly string[] = [];
+  fields: readonly ValueNode[] = [];
+  /** The children that are items of a list, by index. */
+  readonly items: ValueNode[] = [];
   /** The last recorded integer and the version of the last change. Both are stored as differences. */
   private integer = 0;
   private version = 0;
 
   change(version: number, code: number): void {
-    this.changes.push(version - this.version, code);
+    this.distances.push(version - this.version);
+    this.codes.push(code);
     this.version = version;
   }
 
@@ -92,13 +97,11 @@ export class StateHistory {
   }
 
   private writeBranch(
-    { children, changes }: ValueNode,
+    { children, distances, codes }: ValueNode,
     key: string,
     columns: HistoryColumns<ByteWriter>,
     times: readonly Micros[],
   ): void {
-    const codes = changes.filter((_, i) => i % 2 === 1);
-    const distances = changes.filter((_, i) => i % 2 === 0);
     const timed = withoutTime(codes, distances, times);
     columns.keys.number(this.texts.numberOf(key));
     columns.parts.number(children.size);
@@ -153,8 +156,15 @@ export class StateHistory {
     fields: Readonly<Record<string, unknown>>,
     depth: number,
   ): void {
-    for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, version);
-    for (const name of Object.keys(fields)) this.put(childOf(branch, name), version, fields[name], depth);
+    const keys = Object.keys(fields);
+    if (!areSame(keys, branch.keys)) {
+      for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, version);
+      branch.keys = keys;
+      branch.fields = keys.map((name) => childOf(branch, name));
+    }
+    const values = Object.values(fields);
+    for (let i = 0; i < values.length; i += 1)
+      this.put(branch.fields[i] ?? missing('field'), version, values[i], depth);
   }
 
   private putItems(
@@ -165,10 +175,8 @@ export class StateHistory {
     depth: number,
   ): void {
     const count = Math.min(items.length, MAX_ITEMS);
-    for (let i = from; i < count; i += 1)
-      this.put(childOf(branch, String(i)), version, items[i] ?? null, depth);
-    for (let i = count; i < Math.min(branch.length, MAX_ITEMS); i += 1)
-      this.end(childOf(branch, String(i)), version);
+    for (let i = from; i < count; i += 1) this.put(itemOf(branch, i), version, items[i] ?? null, depth);
+    for (let i = count; i < Math.min(branch.length, MAX_ITEMS); i += 1) this.end(itemOf(branch, i), version);
     branch.length = items.length;
   }
 
@@ -198,6 +206,16 @@ function childOf(branch: ValueNode, name: string): ValueNode {
   const child = new ValueNode();
   branch.children.set(name, child);
   return child;
+}
+
+function itemOf(branch: ValueNode, index: number): ValueNode {
+  return (branch.items[index] ??= childOf(branch, String(index)));
+}
+
+function areSame(keys: readonly string[], others: readonly string[]): boolean {
+  if (keys.length !== others.length) return false;
+  for (let i = 0; i < keys.length; i += 1) if (keys[i] !== others[i]) return false;
+  return true;
 }
 
 /** Returns the items of an array, set or typed array, or null for any other object. */

@@ -339,7 +339,7 @@ export interface TracingOptions {
   readonly explainMs?: number | undefined;
   /** The run's violation, if no further run is to analyse it. */
   readonly brief?: Violation | undefined;
-  /** Whether the run is known to violate nothing, which saves the run that looks for a violation. */
+  /** Whether the run is expected to violate nothing. It then collects nothing for the analysis of a violation, and has none. */
   readonly passes?: boolean;
 }
 

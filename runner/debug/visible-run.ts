@@ -53,7 +53,7 @@ export function visibilityOf(run: DrivenRun): Visibility {
     if (isInspectorOpen()) hasSeenAll = () => shown.isOnly || Boolean(run.result?.().violation);
     // `dir` takes one value and its options, which leaves no place for a label.
     const labelled = (write: Writer, name: string): Writer =>
-      name === 'dir' ? write : withLabel(write, run);
+      name === 'dir' ? write : withLabel(write.bind(console), run);
     return { skipsBreakpoints: false, takeConsole: () => replaceWriters(labelled) };
   }
   // V8 can skip breakpoints only during a synchronous call, which the step of a program is not.
@@ -87,12 +87,16 @@ function withLabel(write: Writer, { view, runningStep }: DrivenRun): Writer {
   };
 }
 
+const silent: Writer = () => undefined;
+
+/** Each inspection of a node calls this, so it must be cheap. */
 function muteConsole(): () => void {
-  return replaceWriters(() => () => undefined);
+  return replaceWriters(() => silent);
 }
 
 function replaceWriters(replace: (write: Writer, name: string) => Writer): () => void {
-  const before = Object.fromEntries(WRITERS.map((name) => [name, Reflect.get(console, name) as Writer]));
-  for (const name of WRITERS) console[name] = replace((console[name] as Writer).bind(console), name);
-  return () => void Object.assign(console, before);
+  const writers = console as Record<(typeof WRITERS)[number], Writer>;
+  const before = WRITERS.map((name) => writers[name]);
+  for (const name of WRITERS) writers[name] = replace(writers[name], name);
+  return () => WRITERS.forEach((name, at) => (writers[name] = before[at] ?? silent));
 }

@@ -86,7 +86,7 @@ export interface Execution {
    * violation costs a second one.
    */
   readonly trace: boolean | 'lines';
-  /** Whether an HTML report is written even if nothing is violated. Default: false. */
+  /** Whether an HTML report is written even if nothing is violated. A violation then costs a second run. Default: false. */
   readonly page?: boolean;
   /**
    * For a shrunk run, the path of the original run's HTML report, to which it is added. If absent, the run
@@ -149,7 +149,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   try {
     return {
       prepared,
-      ...(await writeFailureFiles(report, prepared, execution, traced)),
+      ...(await writeFailureFiles(report, prepared, execution, execution.page === true ? null : traced)),
       observations,
       reached,
     };
@@ -360,7 +360,7 @@ async function tracedRun(prepared: PreparedRun, execution: Execution, first?: Ru
         records: true,
         explainMs: execution.explainMs,
         brief,
-        passes: before?.violation === null,
+        passes: before === undefined ? execution.page === true : before.violation === null,
       }),
     );
     if (before !== undefined) {

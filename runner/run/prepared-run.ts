@@ -72,7 +72,7 @@ export function preparedRun<T extends ProcessTypes>(
       guarded(async () => {
         const { records = false, explainMs = MAX_EXPLANATION_MS, brief, passes = false } = options;
         const header = headerOf(run, host);
-        const reported = new ReportedEvents<T>(formatters);
+        const reported = new ReportedEvents<T>(formatters, !passes);
         let subsystem: Subsystem | undefined;
         if (brief !== undefined) subsystem = formatters?.subsystem?.(brief);
         else if (!passes) subsystem = await violatedSubsystem(run, yieldNow);
@@ -80,7 +80,7 @@ export function preparedRun<T extends ProcessTypes>(
         const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let facts: FactRecorder | undefined;
-        watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
+        if (!passes) watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
         let last: TraceEvent | null = null;
         const stacks = new Map<number, readonly string[]>();
         const emit = (event: TraceEvent): void => {
@@ -106,7 +106,7 @@ export function preparedRun<T extends ProcessTypes>(
           stacks,
           nodeStates: finalNodeStates(world.view, violation, formatters),
           analysis:
-            violation === null
+            violation === null || passes
               ? {}
               : {
                   facts: facts?.factsOf(violation) ?? [],
