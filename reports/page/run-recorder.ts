@@ -52,6 +52,8 @@ export class RunRecorder<T extends ProcessTypes> {
   readonly watch: Watch<T>;
   /** Whether the fields of messages are recorded. Those of programs are raw bytes, in which secrets cannot be replaced. */
   hasMessageFields = false;
+  /** Whether each node's whole state is recorded, and not only the facts that give it its role. */
+  hasWholeStates = true;
   private readonly formatters: ReportFormatters;
   private readonly vocabulary: Vocabulary;
   private readonly states: SubsystemStates | null;
@@ -267,14 +269,15 @@ export class RunRecorder<T extends ProcessTypes> {
     const state: unknown = view.state(node);
     const label = state === undefined ? undefined : this.formatters.label?.(state);
     const facts = state === undefined ? undefined : this.factsOf(view.name(node), state);
+    const whole = this.hasWholeStates ? state : undefined;
     const operator =
-      state === undefined || !view.isUp(node)
+      whole === undefined || !view.isUp(node)
         ? undefined
-        : this.formatters.operator?.(state, view.localClock(node));
+        : this.formatters.operator?.(whole, view.localClock(node));
     this.histories[node]?.record(event, {
       is: view.isUp(node) ? (view.isPaused(node) ? 'paused' : 'up') : 'down',
       facts: { ...(label === undefined ? {} : { state: label }), ...facts },
-      state,
+      state: whole,
       operator,
     });
   }

@@ -333,8 +333,8 @@ export interface OpenTrace {
 
 /** What a traced run keeps and analyses. */
 export interface TracingOptions {
-  /** Whether all states are kept for the HTML report. */
-  readonly records?: boolean;
+  /** Whether all states are kept for the HTML report. An export needs only the events and the nodes' `roles`. */
+  readonly records?: boolean | 'roles';
   /** The time limit for analysing a violation. The default is 30 seconds. */
   readonly explainMs?: number | undefined;
   /** The run's violation, if no further run is to analyse it. */

@@ -91,6 +91,7 @@ export async function writeTracePage(
 export async function repeatedRun(
   { trace: { footer }, prepared }: OpenTrace,
   yieldNow: YieldNow,
+  records: true | 'roles' = true,
 ): Promise<ShownRun | null> {
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const onEvent = (event: TraceEvent): void => {
@@ -98,7 +99,7 @@ export async function repeatedRun(
   };
   try {
     const outcome = await prepared.trace(null, onEvent, yieldNow, {
-      records: true,
+      records,
       passes: footer.violation === null,
     });
     const { result, recorded, analysis: known, account } = outcome;

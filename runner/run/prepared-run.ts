@@ -77,7 +77,8 @@ export function preparedRun<T extends ProcessTypes>(
         if (brief !== undefined) subsystem = formatters?.subsystem?.(brief);
         else if (!passes) subsystem = await violatedSubsystem(run, yieldNow);
         const states = subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
-        const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
+        const recorder =
+          records !== false ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let facts: FactRecorder | undefined;
         if (!passes) watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
@@ -92,8 +93,11 @@ export function preparedRun<T extends ProcessTypes>(
           last = shown;
         };
         const untraced = run.spec();
-        if (recorder !== null)
-          recorder.hasMessageFields = !untraced.system.nodes.some(({ process }) => isSettling(process));
+        if (recorder !== null) {
+          const hasPrograms = untraced.system.nodes.some(({ process }) => isSettling(process));
+          recorder.hasWholeStates = records === true;
+          recorder.hasMessageFields = records === true && !hasPrograms;
+        }
         const { world, outcome } = await runWithTrace(untraced, header, onLine, emit, (spec) =>
           runWorld(run, spec, true, yieldNow, ...watches),
         );

@@ -54,7 +54,8 @@ export async function showTrace(
     }
     const isRecorded = isRecordedConfiguration(trace.header.configuration);
     const isRepeatable = opened.isRepeatable ?? true;
-    const again = isRepeatable ? await repeatedRun(opened, yieldNow) : null;
+    const records = request.format === undefined || 'roles';
+    const again = isRepeatable ? await repeatedRun(opened, yieldNow, records) : null;
     const shown = again ?? (await runFromTraceEvents(opened, yieldNow));
     if (request.format !== undefined) {
       const text = formatExport(request.format, opened, shown);
