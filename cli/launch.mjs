@@ -1,4 +1,5 @@
 import { existsSync, stat } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import { setEnvironmentData } from 'node:worker_threads';
 
 /**
@@ -10,6 +11,8 @@ import { setEnvironmentData } from 'node:worker_threads';
  * code 5, except for a known bug whose patch does not apply.
  */
 process.on('uncaughtException', fail);
+// Monitors read messages and states of many shapes. With V8's default of 4, a campaign takes 4 % longer.
+setFlagsFromString('--max-valid-polymorphic-map-count=10');
 const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;
 /** The major version in `engines`. With an older Node, a program would get a mix of two versions' behaviour. */
