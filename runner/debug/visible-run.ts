@@ -49,7 +49,7 @@ export function visibilityOf(run: DrivenRun): Visibility {
   const shown = next;
   next = null;
   if (shown !== null) {
-    run.hideInspections?.(invisibly);
+    run.hideInspections?.(isInspectorOpen() ? invisibly : silently);
     if (isInspectorOpen()) hasSeenAll = () => shown.isOnly || Boolean(run.result?.().violation);
     // `dir` takes one value and its options, which leaves no place for a label.
     const labelled = (write: Writer, name: string): Writer =>
@@ -66,11 +66,15 @@ export function visibilityOf(run: DrivenRun): Visibility {
 
 /** Executes code of a system again outside of any run, without its output and its breakpoints. */
 export function invisibly<R>(work: () => R): R {
+  if (!isInspectorOpen()) return silently(work);
+  // The watchdog is off while the inspector is open, so the work is never stopped.
+  return silently(() => (stoppable(work, () => false, true) as { readonly result: R }).result);
+}
+
+function silently<R>(work: () => R): R {
   const restore = muteConsole();
   try {
-    if (!isInspectorOpen()) return work();
-    // The watchdog is off while the inspector is open, so the work is never stopped.
-    return (stoppable(work, () => false, true) as { readonly result: R }).result;
+    return work();
   } finally {
     restore();
   }

@@ -55,6 +55,8 @@ export class Availability implements ClusterMonitor {
   private readonly members: readonly NodeIndex[];
   /** By client: the node to which it sends, if that is a balancer, and its periods. */
   private readonly clients = new Map<NodeIndex, { readonly entry: NodeIndex; readonly periods: Period[] }>();
+  /** The conditions that have been read since the last change of a link or a node, at `from * nodeCount + to`. */
+  private readonly conditions: (Condition | undefined)[];
   private readonly listeners: (() => void)[] = [];
   /** The id of the first cluster. Plain Raft members form cluster 0. */
   private cluster: number | undefined;
@@ -67,6 +69,7 @@ export class Availability implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.members = memberNodes(view);
+    this.conditions = Array.from({ length: view.nodeCount * view.nodeCount }, () => undefined);
   }
 
   /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
@@ -99,7 +102,7 @@ export class Availability implements ClusterMonitor {
       hasChangedStanding(was, state) ||
       asController(before)?.cluster !== asController(after)?.cluster ||
       (!this.isLed && was.durable.log !== state.durable.log);
-    if (hasChanged) this.onConditions();
+    if (hasChanged) this.survey();
   }
 
   onFault({ kind }: Fault): void {
@@ -111,6 +114,16 @@ export class Availability implements ClusterMonitor {
   }
 
   onConditions(): void {
+    this.conditions.fill(undefined);
+    this.survey();
+  }
+
+  private condition(from: NodeIndex, to: NodeIndex): Condition {
+    return (this.conditions[from * this.view.nodeCount + to] ??= this.connectivity.condition(from, to));
+  }
+
+  /** Records the present service of the cluster and of each client. */
+  private survey(): void {
     const { view } = this;
     const whole = this.serviceAmong(() => 'working');
     const hasBegun = extend(this.periods, whole, view.now);
@@ -132,19 +145,19 @@ export class Availability implements ClusterMonitor {
 
   /** Returns the service that a client reaches. It needs only the leader, or else a whole connected majority. */
   private serviceOf(client: NodeIndex, entry: NodeIndex, whole: Survey): Service {
-    const { connectivity, members } = this;
+    const { members } = this;
     const reach = (member: NodeIndex): Condition =>
-      worse(connectivity.condition(client, entry), connectivity.condition(entry, member));
+      worse(this.condition(client, entry), this.condition(entry, member));
     if (whole.head?.role.kind === 'leader') {
       const leader = whole.head.fixed.self;
       // A balancer is meant to find the leader itself, so a follower is no route for its clients.
       const route = members
         .filter((node) => entry === client && this.forwards(node))
-        .map((node) => worse(reach(node), connectivity.condition(node, leader)))
+        .map((node) => worse(reach(node), this.condition(node, leader)))
         .reduce(better, reach(leader));
       if (route !== 'broken') return { majority: worse(whole.majority, route), hasLeader: whole.hasLeader };
     }
-    const reachesAll = members.every((each) => reach(each) === connectivity.condition(each, each));
+    const reachesAll = members.every((each) => reach(each) === this.condition(each, each));
     const service = reachesAll ? whole : this.serviceAmong(reach);
     if (service.majority === 'broken')
       return this.isIntact(client, entry) ? { ...OUTAGE, cause: 'noCluster' } : OUTAGE;
@@ -169,14 +182,14 @@ export class Availability implements ClusterMonitor {
 
   /** Returns the service among the members to which `reach` gives a connection. */
   private serviceAmong(reach: (member: NodeIndex) => Condition): Survey {
-    const { view, connectivity } = this;
+    const { view } = this;
     const reached = this.members.map((node) => (this.isInCluster(node) ? reach(node) : 'broken'));
     const exchange: AreConnected = (a, b) =>
       reached[a] !== 'broken' && reached[b] !== 'broken' && canExchange(view, a, b);
     const found = findMajority(view, exchange);
     if (found === undefined) return OUTAGE;
     const work: AreConnected = (a, b) =>
-      reached[a] === 'working' && reached[b] === 'working' && connectivity.condition(a, b) === 'working';
+      reached[a] === 'working' && reached[b] === 'working' && this.condition(a, b) === 'working';
     const { configuration, durable, fixed } = found;
     const follows = (node: NodeIndex, state: MemberState): boolean =>
       state.durable.term <= durable.term && exchange(fixed.self, node);

@@ -90,7 +90,8 @@ function contendersIn(view: View, areConnected: AreConnected): MemberState[] {
  */
 function supports({ durable: voter }: MemberState, { role, durable: contender }: MemberState): boolean {
   if (role.kind === 'leader' && voter.term <= contender.term) return true;
-  const [last, voterLast] = [lastIndexOf(contender.log), lastIndexOf(voter.log)];
+  const last = lastIndexOf(contender.log);
+  const voterLast = lastIndexOf(voter.log);
   const ahead = termOf(contender.log, last) - termOf(voter.log, voterLast);
   return ahead > 0 || (ahead === 0 && last >= voterLast);
 }

@@ -170,7 +170,8 @@ export class StatusRows {
   private readConnections(node: number): boolean {
     let wasReset = false;
     for (const [peer, pair] of (this.pairs[node] ?? []).entries()) {
-      const [before, now] = [pair.connection, this.world.connection(node, peer)];
+      const before = pair.connection;
+      const now = this.world.connection(node, peer);
       wasReset ||= now !== before && now.condition === 'works' && before?.condition === 'works';
       pair.connection = now;
     }

@@ -170,7 +170,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     else this.faultTracker.inject(fault, now);
     if (actsOn(fault, 'node')) this.trackNodeFault(fault, ended);
     else if ('when' in fault && !ended) this.checkArmedInjection(fault);
-    this.refresh();
+    if (actsOn(fault, 'links') || fault.kind === 'heal') this.refresh();
+    else this.refreshDisks();
   }
 
   onConditions(): void {
@@ -308,8 +309,11 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
    * change of `faultTracker`, because the checks read the stored conditions.
    */
   private refresh(): void {
-    const { now } = this.view;
-    this.links.refresh(this.faultTracker, now);
+    this.links.refresh(this.faultTracker, this.view.now);
+    this.refreshDisks();
+  }
+
+  private refreshDisks(): void {
     for (const node of this.nodes) {
       node.resetDiskLatency();
       node.disk.setFull(false);
@@ -321,7 +325,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       // The world's saves succeed during `syncError`: only a program's own disk fails.
       else fault.kind satisfies 'syncError';
     }
-    for (const node of this.nodes) node.refreshSave(now);
+    for (const node of this.nodes) node.refreshSave(this.view.now);
   }
 
   private flush(): void {

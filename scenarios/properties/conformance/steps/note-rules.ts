@@ -101,12 +101,11 @@ const CONTROLLER_CHANGES: readonly NotedChange<ControllerStep>[] = [
   },
   {
     name: "a change of a node's gossip state",
-    isMade: ({ was, is }) =>
-      was.membership.gossip.entries !== is.membership.gossip.entries && standings(was) !== standings(is),
+    isMade: ({ was, is }) => haveStandingsChanged(was, is),
     // Two updates in one message can cancel each other.
     isNoted({ notes, was, is }) {
       const { length } = notes.filter(({ kind }) => kind === 'gossip');
-      return length === 1 || (length > 1 && standings(was) !== standings(is));
+      return length === 1 || (length > 1 && haveStandingsChanged(was, is));
     },
   },
   {
@@ -187,8 +186,17 @@ function joinDisk({ membership }: ControllerState): JoinDurable {
   return membership.joining.target.durable;
 }
 
-function standings({ membership }: ControllerState): string {
-  return membership.gossip.entries.map(({ update }) => `${update.node} ${update.standing}`).join();
+function haveStandingsChanged(was: ControllerState, is: ControllerState): boolean {
+  const before = was.membership.gossip.entries;
+  const after = is.membership.gossip.entries;
+  if (before === after) return false;
+  return (
+    before.length !== after.length ||
+    before.some(
+      ({ update }, at) =>
+        update.node !== after[at]?.update.node || update.standing !== after[at].update.standing,
+    )
+  );
 }
 
 /** Whether the sender of a hello or of its response turns out to be in another cluster than the one that is known. */

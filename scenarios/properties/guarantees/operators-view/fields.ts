@@ -147,7 +147,8 @@ export function isConnected(state: ControllerState, id: number): boolean {
 
 /** Returns whether a step may have changed anything that is reported to operators. */
 export function mayChangeReports(before: ControllerState, after: ControllerState): boolean {
-  const [was, now] = [before.raft, after.raft];
+  const was = before.raft;
+  const now = after.raft;
   if (was !== now) {
     if (was.leader !== now.leader || was.configuration !== now.configuration) return true;
     if (was.commit !== now.commit && now.configuration.index > was.commit) return true;
@@ -158,7 +159,8 @@ export function mayChangeReports(before: ControllerState, after: ControllerState
 }
 
 function hasGossipChanged(before: ControllerState, after: ControllerState): boolean {
-  const [was, now] = [before.membership.gossip.entries, after.membership.gossip.entries];
+  const was = before.membership.gossip.entries;
+  const now = after.membership.gossip.entries;
   if (was === now) return false;
   if (was.length !== now.length) return true;
   for (let at = 0; at < now.length; at += 1) {
