@@ -175,7 +175,7 @@ async function searched(
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     const omissions = [
-      ...dispatcher.lateWrites,
+      ...dispatcher.omissions,
       ...search.background.unreadDatabases.map(
         (name) => `the data of ${name} is not compared: check a system in which it has no replicas`,
       ),

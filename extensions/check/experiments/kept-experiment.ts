@@ -25,6 +25,7 @@ const PROPERTIES: Readonly<Record<FindingKind, PropertyInfo>> = {
   hang: property('service-responds', 'Each request gets a response.'),
   'open-transaction': property('transactions-end', 'No request leaves a transaction open.'),
   'no-recovery': property('service-recovers', 'The service works again after a broken connection.'),
+  violation: property('properties-hold', 'The experiments keep the properties that the system declares.'),
 };
 const APPLIES = property(
   'experiment-applies',
@@ -47,6 +48,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
   const {
     version,
     finds,
+    property: violated,
     startsAt,
     variables = {},
     probe,
@@ -68,7 +70,10 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
       wantsSources: true,
       known: [],
       found: (finding: CheckFinding) =>
-        finding.kind !== finds || finding.harm === 0 || found.push(finding) === 0,
+        finding.kind !== finds ||
+        finding.property !== violated ||
+        finding.harm === 0 ||
+        found.push(finding) === 0,
     };
     let skipped: string | null;
     try {

@@ -8,6 +8,8 @@ export interface ExperimentData {
   readonly version: 1 | 2;
   /** The kind of finding that fails the run. */
   readonly finds: FindingKind;
+  /** For a violation: the id of the property. */
+  readonly property?: string;
   /** The time of day at the start of the run, in milliseconds since 1970. */
   readonly startsAt?: number;
   /** The variables that the recorded tests have set for the service. */

@@ -191,7 +191,7 @@ function undecidedLines(report: CheckReport): string[] {
     ),
     ...doubtfulFindings(report).map(
       (finding) =>
-        `${shownId(finding)}: a minor finding that clients would notice (--verbose). If it is harmless, list this id under accept in ${acceptFile}`,
+        `${shownId(finding)}: ${finding.cause ?? 'a minor finding that clients would notice'} (--verbose). If it is harmless, list this id under accept in ${acceptFile}`,
     ),
     ...(route === undefined
       ? []

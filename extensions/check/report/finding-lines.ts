@@ -17,6 +17,7 @@ const HEADINGS: Readonly<Record<FindingKind, string>> = {
   hang: 'HANG',
   'open-transaction': 'OPEN TRANSACTION',
   'no-recovery': 'NO RECOVERY',
+  violation: 'VIOLATION',
 };
 
 const MECHANISMS: Readonly<Record<Mechanism, string>> = {
@@ -29,6 +30,7 @@ const MECHANISMS: Readonly<Record<Mechanism, string>> = {
   hang: 'the request gets no response',
   'open-transaction': 'a transaction is not ended',
   'no-recovery': 'the service does not recover from a broken connection',
+  violation: 'a property of the system is violated',
 };
 
 const MAX_PATH_LENGTH = 70;
@@ -60,7 +62,7 @@ export function findingLines(
   const where = `${file && `, in ${name}`}${location === null ? '' : ` (${location})`}`;
   const heading =
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
-  const isPair = finding.trigger === null || 'schedule' in finding.trigger;
+  const isPair = finding.trigger === null ? finding.isAlone !== true : 'schedule' in finding.trigger;
   const [first, second] = subjects;
   const [, ...otherTitles] = new Set([finding, ...others].map((each) => each.title));
   // Several faults of one route may have the same id. Only the worst is shown in full.

@@ -36,11 +36,11 @@ export class CheckWorker {
    * The real duration of the last successful start of the service, or 0 if there was none. It is never reset.
    */
   private startMs = 0;
-  /** This count, `findings`, `missingHosts` and `lateWrites` cover the current task, and are also returned if it is abandoned. */
+  /** This count, `findings`, `missingHosts` and `omissions` cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
   private missingHosts: readonly MissingHost[] = [];
-  private lateWrites: readonly string[] = [];
+  private omissions: readonly string[] = [];
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -60,11 +60,11 @@ export class CheckWorker {
     this.experiments = 0;
     this.findings = [];
     this.missingHosts = [];
-    this.lateWrites = [];
+    this.omissions = [];
     const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
-      const { findings, missingHosts, lateWrites, experiments, startMs } = this;
-      return { done, failure, findings, missingHosts, lateWrites, experiments, startMs };
+      const { findings, missingHosts, omissions, experiments, startMs } = this;
+      return { done, failure, findings, missingHosts, omissions, experiments, startMs };
     };
     try {
       if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
@@ -134,7 +134,7 @@ export class CheckWorker {
     } finally {
       this.experiments += used.lab?.experiments ?? 0;
       this.missingHosts = [...(used.lab?.tap.missingHosts.values() ?? [])];
-      this.lateWrites = used.lab?.tap.lateWrites.sentences ?? [];
+      this.omissions = used.lab?.omissions ?? [];
     }
   }
 

@@ -35,7 +35,7 @@ export class Dispatcher {
   /** The variables that the service gets in new worlds, besides those of the system. */
   variables: Readonly<Record<string, string>> = {};
   private readonly missing = new Map<string, MissingHost>();
-  private readonly late = new Set<string>();
+  private readonly omitted = new Set<string>();
   private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
   /** The host's clock when the budget last started, in milliseconds. */
@@ -59,9 +59,9 @@ export class Dispatcher {
     return [...this.missing].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
   }
 
-  /** The sentences about writes that have come after their experiments, sorted. */
-  get lateWrites(): readonly string[] {
-    return [...this.late].sort();
+  /** The omissions of all tasks, sorted. */
+  get omissions(): readonly string[] {
+    return [...this.omitted].sort();
   }
 
   /** The reason that a report gives for the tasks that did not fit into the budget. */
@@ -162,10 +162,10 @@ export class Dispatcher {
     await Promise.all(Array.from({ length: this.settings.workers.size }, work));
   }
 
-  private count({ experiments, startMs, missingHosts = [], lateWrites = [] }: TaskResponse): void {
+  private count({ experiments, startMs, missingHosts = [], omissions = [] }: TaskResponse): void {
     const { progress, host } = this.settings;
     for (const each of missingHosts) this.missing.set(`${each.host}:${each.port}`, each);
-    for (const each of lateWrites) this.late.add(each);
+    for (const each of omissions) this.omitted.add(each);
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;
     progress.update({

@@ -47,6 +47,7 @@ export async function proveFindings(
     const data: ExperimentData = {
       version: 2,
       finds: finding.kind,
+      ...(finding.property !== undefined && { property: finding.property }),
       startsAt: dispatcher.startsAt,
       ...(Object.keys(dispatcher.variables).length > 0 && { variables: dispatcher.variables }),
       probe: {

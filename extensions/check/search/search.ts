@@ -6,6 +6,7 @@ import {
   withRoutes,
   kindsOf,
   neverSuccessful,
+  planFailures,
   planProbes,
 } from '../experiments/plan/plan-probes.ts';
 import type { RoutedStep, PlannedProbe, RequestKind, SurveyedKind } from '../experiments/plan/plan-probes.ts';
@@ -106,6 +107,8 @@ export class Search {
     this.results.addReads(steps.flatMap(({ reads = [] }) => reads));
     for (const { route, status } of neverSuccessful(steps))
       this.results.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
+    this.enqueue(planFailures(steps));
+    await this.runQueue();
     const [first] = kinds[0]?.steps ?? [];
     if (first === undefined) return;
     await this.findBackground(first);

@@ -82,8 +82,8 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly findings: readonly CheckFinding[];
   /** The hosts that requests have failed to find in the task's simulation. */
   readonly missingHosts?: readonly MissingHost[];
-  /** One sentence for each write that has come after its experiment in that simulation. */
-  readonly lateWrites?: readonly string[];
+  /** One sentence for each thing in that simulation that leaves the check incomplete, such as a late write. */
+  readonly omissions?: readonly string[];
   readonly experiments: number;
   /** The real time that the last start of the service took, in milliseconds. */
   readonly startMs: number;

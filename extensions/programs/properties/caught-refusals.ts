@@ -1,4 +1,11 @@
-import type { Finding, ProcessTypes, RunObserver } from '../../../sim/index.ts';
+import type {
+  Finding,
+  Monitor,
+  ObligationResult,
+  ProcessTypes,
+  RunObserver,
+  WorldView,
+} from '../../../sim/index.ts';
 import type { UnsimulatedNote } from '../go/linux/linux-process.ts';
 import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
@@ -28,20 +35,26 @@ const UNSIMULATED_HINT =
 export function caughtRefusals(): RunObserver<ProcessTypes> {
   const findings = new Map<string, Finding>();
   return {
-    watches: [
-      (view) => ({
-        onNote(node, observed) {
-          const note = observed as RefusalNote | null | undefined;
-          if (note === null || note === undefined || !KINDS.has(note.kind)) return;
-          const name = view.name(node);
-          const [event, hint] = describe(note);
-          const text = `${name} ${event}`;
-          if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return;
-          findings.set(text, { kind: note.kind, subjects: [name], text, remedy: hint });
-        },
-      }),
-    ],
+    watches: [(view) => refusalMonitor(view, findings)],
     findings: () => (findings.size === 0 ? {} : { findings: [...findings.values()] }),
+  };
+}
+
+/** Returns a monitor that adds each refusal to `findings`, by its text. */
+export function refusalMonitor(
+  view: WorldView<ProcessTypes>,
+  findings: Map<string, Finding>,
+): Monitor<ProcessTypes> {
+  return {
+    onNote(node, observed) {
+      const note = observed as RefusalNote | null | undefined;
+      if (note === null || note === undefined || !KINDS.has(note.kind)) return;
+      const name = view.name(node);
+      const [event, hint] = describe(note);
+      const text = `${name} ${event}`;
+      if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return;
+      findings.set(text, { kind: note.kind, subjects: [name], text, remedy: hint });
+    },
   };
 }
 
@@ -49,18 +62,20 @@ export function caughtRefusals(): RunObserver<ProcessTypes> {
  * Doubts a program that has continued without something which it may have on a real machine, because it has then run
  * other code.
  */
-export const refusalAudit: Audit = {
-  results: (_result, findings) =>
-    findings
-      .filter(({ kind }) => KINDS.has(kind))
-      .map(({ subjects: [node], text }) =>
-        doubt(
-          `what ${node} does on a real machine`,
-          `because ${text}`,
-          "If it behaves in the same way without that, name it in the program's option tolerate.",
-        ),
+export function refusalDoubts(findings: readonly Finding[]): readonly ObligationResult[] {
+  return findings
+    .filter(({ kind }) => KINDS.has(kind))
+    .map(({ subjects: [node], text }) =>
+      doubt(
+        `what ${node} does on a real machine`,
+        `because ${text}`,
+        "If it behaves in the same way without that, name it in the program's option tolerate.",
       ),
-};
+    );
+}
+
+/** Adds the {@link refusalDoubts} of a run to its verdict. */
+export const refusalAudit: Audit = { results: (_result, findings) => refusalDoubts(findings) };
 
 /** What has happened, as a phrase that follows the node's name, and a hint. */
 function describe(note: RefusalNote): readonly [event: string, hint: string] {

@@ -2,7 +2,10 @@
  * Direct access to the data of a database or a mock, without the simulated network. Its functions must be called in a step of that
  * node.
  */
-export type Admin = SqlAdmin | MongodbAdmin | RedisAdmin | MockAdmin;
+export type Admin = (SqlAdmin | MongodbAdmin | RedisAdmin | MockAdmin) & {
+  /** Runs the queries of the node's `state` and `invariants` within this step, which direct access alone does not. */
+  refresh?(): void;
+};
 
 /** A privileged session that never waits for a lock. */
 export interface SqlAdmin {

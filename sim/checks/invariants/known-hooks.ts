@@ -4,7 +4,8 @@ import { SpecError } from '../../world/spec/spec-check.ts';
 
 type Hook = Extract<keyof Monitor<ProcessTypes>, `on${string}`>;
 
-const HOOKS: Readonly<Record<Hook, true>> = {
+/** The names of all hooks of a monitor. */
+export const HOOKS: Readonly<Record<Hook, true>> = {
   onStep: true,
   onSaving: true,
   onDurable: true,

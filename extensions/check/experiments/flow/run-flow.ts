@@ -62,7 +62,8 @@ export class FlowRecorder {
     const experiment = new Experiment(this.lab, before, { silence: 0, aftermath: MAX_DELAYED_WORK });
     let response: WholeResponse = { status: 0, headers: [], body: '' };
     experiment.send('A', request, 1, (whole) => (response = whole));
-    const { calls } = await experiment.outcome();
+    const { calls, crash, violations } = await experiment.outcome();
+    const hasFailure = crash !== null || violations.some(({ doubt }) => doubt !== 'before');
     this.steps.push({
       request,
       before,
@@ -70,6 +71,7 @@ export class FlowRecorder {
       changed: changedBetween(before, experiment.state),
       reads: [...new Set(calls.flatMap(({ reads }) => reads))],
       cookies: cookiesSetBy(setCookieHeaders(response)),
+      ...(hasFailure && { hasFailure }),
     });
     return response;
   }

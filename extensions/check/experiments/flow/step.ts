@@ -39,6 +39,8 @@ export interface Step {
   readonly reads?: readonly string[];
   /** What it read before it was refused, if that was observed. */
   readonly refusal?: Refusal | undefined;
+  /** Set if it was seen to crash the service, or to violate a property of the system. */
+  readonly hasFailure?: true;
   /** A known reason why a replay of the request may respond differently. */
   readonly caveat?: string;
 }

@@ -4,6 +4,7 @@ import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { TableChange } from '../state/stores.ts';
 import { Actor } from './actor.ts';
 import type { ActorName, Call } from './actor.ts';
+import type { DeclaredViolation } from './declared-violation.ts';
 import type { Crash, Lab, WholeResponse } from './lab.ts';
 
 /** The pauses in a request's work, in microseconds, which tell an experiment how long to wait for it. */
@@ -28,6 +29,7 @@ export interface Outcome {
   readonly calls: readonly Call[];
   /** How the service has exited; null if it has not. */
   readonly crash: Crash | null;
+  readonly violations: readonly DeclaredViolation[];
   readonly hasOpenTransaction: boolean;
   /** Whether the service has been restarted since the data were restored. */
   readonly wasRestarted: boolean;
@@ -51,7 +53,7 @@ export class Experiment {
     this.state = base;
     this.timing = timing;
     this.startedAt = lab.wallTime;
-    lab.beginExperiment();
+    lab.beginExperiment(base);
   }
 
   /**
@@ -186,6 +188,7 @@ export class Experiment {
       changes: lab.changes(this.base, this.state),
       calls: lab.traffic.calls.map((call) => lab.stores.resolve(call)),
       crash,
+      violations: lab.violations ?? [],
       hasOpenTransaction,
       wasRestarted: this.wasRestarted,
     };

@@ -2,6 +2,7 @@ import type { Micros } from '../../../../sim/index.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { Stores, TableChange } from '../state/stores.ts';
 import type { Actor, Call } from './actor.ts';
+import type { DeclaredViolation } from './declared-violation.ts';
 import type { Traffic } from './traffic.ts';
 
 /** A complete response. Status 0 means that the connection was refused, or closed before the end of the response. */
@@ -63,6 +64,8 @@ export interface Lab {
   readonly separatesRuns: 'always' | 'if needed' | 'never';
   /** The number of experiments that have begun. */
   readonly experiments: number;
+  /** The violations of the system's own properties in the current experiment. A lab in place has no system. */
+  readonly violations?: readonly DeclaredViolation[];
 
   sleep(time: Micros): Promise<void>;
   /** Waits for a condition on the state of actors. Returns whether it was met before the timeout. */
@@ -88,8 +91,8 @@ export interface Lab {
   restore(snapshot: Snapshot): Promise<Snapshot>;
   changes(before: Snapshot, after: Snapshot): readonly TableChange[];
 
-  /** Counts an experiment, and forgets the calls of the last one. */
-  beginExperiment(): void;
+  /** Counts an experiment, and forgets the calls of the last one. `base` is a snapshot of the current data. */
+  beginExperiment(base: Snapshot): void;
   /** Sends a request, whose calls are attributed to `actor`. `instance` is 1, or 2 for a second instance. Returns a function that abandons it. */
   send(
     actor: Actor,
@@ -116,6 +119,8 @@ export interface Lab {
   waitUntilReady(): Promise<void>;
   /** Ends the service's transactions and frees its connections: by a restart, or, where that is impossible, by closing them. */
   restart(): Promise<void>;
+  /** Restores a snapshot, and starts the service on it with an empty memory. A lab in place cannot. */
+  restartOn?(state: Snapshot): Promise<void>;
   /** Runs an attempt that is known to succeed in a state, and runs it again after a restart if it fails and a restart may help. */
   retryAfterRestart<T>(
     state: Snapshot,

@@ -2,6 +2,7 @@ import { isIdempotent, isSuccess } from '../flow/step.ts';
 import type { Step, StepRequest } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
+import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Survey } from '../probes/survey.ts';
 import { isNamedLikeLog } from '../verdict/names.ts';
 import { PARAMETER, Routes, segmentsOf } from './routes.ts';
@@ -41,6 +42,7 @@ export interface PlannedProbe {
 
 /** Probes with a higher priority run first. Breadth comes first: each route is tried on its own before any pair. */
 export const PRIORITY = {
+  knownFailure: 110,
   againstItself: 100,
   severalCommits: 95,
   oneCommit: 90,
@@ -59,6 +61,7 @@ export const PER_VARIANT = 18;
 const READ = /^(?:GET|HEAD|OPTIONS) /;
 const MAX_STEPS = 30;
 const MAX_REFUSALS = 4;
+const MAX_FAILURES = 4;
 
 /** Adds the route and the index to each step. */
 export function withRoutes(steps: readonly Step[]): readonly RoutedStep[] {
@@ -102,6 +105,24 @@ export function neverSuccessful(steps: readonly RoutedStep[]): readonly RoutedSt
         each.every((segment, at) => segment === PARAMETER || segment === segments[at]),
     );
   return steps.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
+}
+
+/** Plans a probe for the first few steps of each route that were seen to crash the service, or to violate a property. */
+export function planFailures(steps: readonly RoutedStep[]): readonly PlannedProbe[] {
+  const failed = steps.filter(({ hasFailure }) => hasFailure === true);
+  return [...Map.groupBy(failed, ({ route }) => route).values()]
+    .flatMap((all) => all.slice(0, MAX_FAILURES))
+    .map(({ route, declaredRoute, request, before, index }) => ({
+      key: `alone ${index}`,
+      priority: PRIORITY.knownFailure,
+      probe: {
+        kind: 'alone',
+        subjects: [{ route, declaredRoute, request }],
+        timing: { silence: 0, aftermath: MAX_DELAYED_WORK },
+        ignore: [],
+        state: before,
+      },
+    }));
 }
 
 /**

@@ -61,11 +61,12 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     }
     // A request that hangs after one fault hangs after many, which says nothing about a leak.
     if (planned.times > 1 && run.hasHung) continue;
+    const trigger = { fault: planned.fault, ...(planned.times > 1 && { times: planned.times }) };
     const attempt = (aftermath?: Micros): Promise<Interrupted | null> =>
-      run.withinRateLimit(() => interrupt(run, planned, aftermath), lastOutcomeOf);
+      run.withinRateLimit(trigger, () => interrupt(run, planned, aftermath), lastOutcomeOf);
     const seen = await attempt();
     if (seen === null) continue;
-    const candidates = run.evaluate(verdictOn(seen)).filter((candidate) => !run.isKnown(candidate));
+    const candidates = run.evaluate(verdictOn(seen)).filter((candidate) => !run.dismisses(candidate));
     if (candidates.length === 0) continue;
     if (seen.outcome.wasRestarted && !knowsStart && candidates.some(({ kind }) => kind === 'half-done')) {
       knowsStart = true;

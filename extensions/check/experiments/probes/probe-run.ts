@@ -12,7 +12,7 @@ import { effectsOf, isIgnored } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { DATA_KINDS, shownId, signatureOf } from '../verdict/finding.ts';
-import type { CheckFinding } from '../verdict/finding.ts';
+import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
 import { filterSignificant } from '../verdict/harm.ts';
 import { TableRoles } from '../verdict/table-roles.ts';
@@ -20,6 +20,7 @@ import { suspectedTimestamps } from './hidden-timestamps.ts';
 import { resourceOf } from './footprint.ts';
 import { routeNameOf } from './probe.ts';
 import type { Probe, ProbeListener, Subject } from './probe.ts';
+import { Suspects } from './suspects.ts';
 
 /**
  * The number of interleavings or faults in the part `best`. It keeps a request with hundreds of calls from
@@ -67,6 +68,9 @@ export class ProbeRun {
   private mayWriteTimestamps = false;
   /** The requests and the state of the probe as text, once that is needed. */
   private inputs: string | undefined;
+  private readonly suspects = new Suspects();
+  /** Whether the listener wants no further finding. */
+  private isStopped = false;
   private readonly generated = new GeneratedValues();
   /** A table that the first request has changed although none of its calls is a write, so that no pause was planned for it. */
   unexplainedChange: string | null = null;
@@ -113,21 +117,29 @@ export class ProbeRun {
    *
    * @throws {RateLimited} if the first one keeps getting 429
    */
-  sequence(...names: readonly ActorName[]): Promise<Outcome> {
-    return this.inSequence(names.map((name) => [name, this.subject(name)]));
+  async sequence(...names: readonly ActorName[]): Promise<Outcome> {
+    const send = (): Promise<Outcome> => this.inSequence(names.map((name) => [name, this.subject(name)]));
+    const outcome = await send();
+    this.suspects.add({ sequence: names }, outcome, send);
+    return outcome;
   }
 
   /**
    * Runs an experiment, and runs it again if a rate limit has interfered. Returns null if it keeps interfering: the
    * experiments have caused that themselves, so it says nothing about the service.
    */
-  async withinRateLimit<T>(attempt: () => Promise<T>, outcomeOf: (result: T) => Outcome): Promise<T | null> {
+  async withinRateLimit<T>(
+    trigger: Trigger,
+    attempt: () => Promise<T>,
+    outcomeOf: (result: T) => Outcome,
+  ): Promise<T | null> {
     for (let escapes = 0; ; escapes += 1) {
       const result = await attempt();
       const outcome = outcomeOf(result);
       const statuses = Object.values(outcome.statuses);
       const limited = statuses.filter((status) => status === TOO_MANY_REQUESTS).length;
       this.observe(outcome);
+      this.suspects.add(trigger, outcome, () => attempt().then(outcomeOf));
       if (limited === 0 || (this.refusesWith429 && limited < statuses.length)) return result;
       if (escapes === MAX_ESCAPES) break;
       await this.lab.escapeRateLimit();
@@ -297,6 +309,13 @@ export class ProbeRun {
     );
   }
 
+  /** Whether a probe can drop the finding of an experiment, because it {@link isKnown}. */
+  dismisses(finding: CheckFinding): boolean {
+    const isKnown = this.isKnown(finding);
+    if (isKnown) this.suspects.cover(finding);
+    return isKnown;
+  }
+
   /** Whether the first request is known to hang. */
   get hasHung(): boolean {
     return this.signatures.includes(`hang ${routeNameOf(this.subject('A'))}`);
@@ -310,9 +329,16 @@ export class ProbeRun {
 
   /** Passes a new finding to the listener. Returns whether the probe should continue. */
   report(finding: CheckFinding): boolean {
+    this.suspects.cover(finding);
     if (this.isKnown(finding)) return true;
     this.reported.set(signatureOf(finding), rankOf(finding));
-    return this.listener.found(finding);
+    this.isStopped = !this.listener.found(finding);
+    return !this.isStopped;
+  }
+
+  /** Reports the crashes and violations of all experiments so far. Returns whether there are any. */
+  async reportFailures(): Promise<boolean> {
+    return this.isStopped || this.suspects.confirm(this, this.listener.wantsSources);
   }
 
   private get signatures(): readonly string[] {

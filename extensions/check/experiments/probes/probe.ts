@@ -23,8 +23,11 @@ export function routeNameOf({ route, declaredRoute }: Pick<Subject, 'route' | 'd
  * results of other probes.
  */
 export interface Probe {
-  /** `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. */
-  readonly kind: 'race' | 'break' | 'kill';
+  /**
+   * `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. `alone` only sends one that
+   * has crashed the service in a flow, or has violated a property.
+   */
+  readonly kind: 'race' | 'break' | 'kill' | 'alone';
   /** The requests. With only one, a race sends that request twice. */
   readonly subjects: readonly [Subject, Subject?];
   /**

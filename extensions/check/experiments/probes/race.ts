@@ -4,7 +4,7 @@ import type { ActorName, Call } from '../lab/actor.ts';
 import { InconclusiveExperiment } from '../lab/lab-error.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import type { CheckFinding, Schedule } from '../verdict/finding.ts';
-import { evaluateRace } from '../verdict/evaluate-race.ts';
+import { endsBadly, evaluateRace } from '../verdict/evaluate-race.ts';
 import type { SerialOutcomes } from '../verdict/race-finding.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
@@ -18,6 +18,9 @@ interface Interleaved extends Outcome {
   /** Whether the service itself has kept the second request from starting. */
   readonly wasSerialized: boolean;
 }
+
+const FAILS_IN_SEQUENCE =
+  'a request in sequence crashes the service or gets no response, so races cannot be judged';
 
 const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
 
@@ -53,6 +56,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   if (run.probe.part === 'sequential')
     return { skipped: null, isInapplicable: true, competed: competedIn(run, serial) };
 
+  const gap = [AB, serial.BA].some(endsBadly) && { gap: FAILS_IN_SEQUENCE };
   let hasLearned = false;
   let needsTwoInstances = false;
   const inconclusive = new Map<Schedule, string>();
@@ -61,6 +65,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     const attempt = (): Promise<Interleaved | null> =>
       run
         .withinRateLimit(
+          { schedule },
           () => interleave(run, schedule),
           (each) => each,
         )
@@ -83,7 +88,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
       }
     }
     const candidate = evaluate(outcome);
-    if (candidate === undefined || run.isKnown(candidate)) continue;
+    if (candidate === undefined || run.dismisses(candidate)) continue;
     // A request that succeeded alone may write values that neither sequential order has shown to be
     // generated.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
@@ -97,7 +102,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
   const [skipped = null] = inconclusive.size === part.length ? inconclusive.values() : [];
-  return { skipped, needsTwoInstances, hasRest, competed: competedIn(run, serial) };
+  return { skipped, ...gap, needsTwoInstances, hasRest, competed: competedIn(run, serial) };
 }
 
 const callsOf = ({ calls }: Outcome, name: ActorName): readonly Call[] =>

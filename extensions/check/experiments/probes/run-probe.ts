@@ -8,7 +8,9 @@ import { probeRace } from './race.ts';
 export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener): Promise<ProbeEnd> {
   const run = new ProbeRun(lab, probe, listener);
   try {
+    if (probe.kind === 'alone') return await probeAlone(run);
     const end = await (probe.kind === 'race' ? probeRace(run) : probeInterruption(run));
+    await run.reportFailures();
     return {
       ...end,
       ...(run.wasLimited && { gap: 'a rate limit refuses some experiments (429)' }),
@@ -22,4 +24,12 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
     if (!(error instanceof RateLimited)) throw error;
     return { skipped: 'a rate limit refuses the experiments (429)' };
   }
+}
+
+/** The flow's data were never restored, so a failure that does not appear again is still a real one. */
+async function probeAlone(run: ProbeRun): Promise<ProbeEnd> {
+  await run.sequence('A');
+  return (await run.reportFailures())
+    ? { skipped: null, isInapplicable: true }
+    : { skipped: 'it crashes the service or violates a property, but only after the requests before it' };
 }

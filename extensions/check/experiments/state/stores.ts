@@ -136,6 +136,11 @@ export class Stores {
     return this.restored.as;
   }
 
+  /** Whether a snapshot has the rows that the stores had when they were first read. */
+  isInitial(snapshot: Snapshot): boolean {
+    return this.changes(this.initial, snapshot).length === 0;
+  }
+
   /** Returns the rows that were removed and added between two snapshots, for each table. */
   changes(before: Snapshot, after: Snapshot): readonly TableChange[] {
     const changes = new Map<string, TableChange>();

@@ -10,7 +10,7 @@ import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import type { Evidence } from './evidence.ts';
-import { crashId, responsesOf } from './finding.ts';
+import { crashId, interruptionLabel, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { describeBody } from './responses.ts';
@@ -46,8 +46,7 @@ export function evaluateInterruption(
     times === 1
       ? outcome.calls
       : outcome.calls.slice(0, outcome.calls.findIndex((call) => call.fault !== null) + 1);
-  const label =
-    fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
+  const label = interruptionLabel(fault, times);
   const finding = (
     part: Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm' | 'defect'>,
     differences: readonly Difference[],

@@ -29,6 +29,11 @@ interface Allowed {
   readonly alone?: ActorName;
 }
 
+/** Whether the service has crashed in an experiment, or has left a request without a response. */
+export function endsBadly({ crash, statuses }: Outcome): boolean {
+  return crash !== null || Object.values(statuses).includes(NO_RESPONSE);
+}
+
 /**
  * Compares an interleaving with the serial orders. It may also end as if a refused request had not been sent. Returns null if nothing is
  * wrong.
@@ -39,8 +44,7 @@ export function evaluateRace(evidence: Evidence, race: Race): CheckFinding | nul
   const orders = [serial.AB, serial.BA];
   const failure = (id: string, kind: CheckFinding['kind'], harm: number, state = ''): CheckFinding =>
     raceFinding(evidence, race, { id, kind, harm, describe: (of) => (of === outcome ? state : '') });
-  if (orders.some(({ crash, statuses }) => crash !== null || Object.values(statuses).includes(NO_RESPONSE)))
-    return null;
+  if (orders.some(endsBadly)) return null;
   if (outcome.crash !== null)
     return failure(crashId(outcome.crash), 'crash', HARM.crash, `the service exits: ${outcome.crash.error}`);
   if (Object.values(outcome.statuses).includes(NO_RESPONSE))

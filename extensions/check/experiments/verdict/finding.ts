@@ -13,7 +13,8 @@ export type FindingKind =
   | 'crash'
   | 'hang'
   | 'open-transaction'
-  | 'no-recovery';
+  | 'no-recovery'
+  | 'violation';
 
 /** The kinds of finding that are about wrong data. */
 export const DATA_KINDS: readonly FindingKind[] = ['race', 'half-done', 'repeat'];
@@ -76,6 +77,8 @@ export interface CheckFinding {
    */
   readonly alias?: string;
   readonly kind: FindingKind;
+  /** For a violation: the id of the property. */
+  readonly property?: string;
   readonly defect: Defect;
   /** Describes the mechanism, if more is known than `defect` says. */
   readonly cause?: string;
@@ -88,6 +91,8 @@ export interface CheckFinding {
   readonly calls: readonly ReportedCall[];
   /** The interleaving or fault that produces the finding, or null if the requests in sequence do. */
   readonly trigger: Trigger | null;
+  /** Set if the first request produces it on its own. */
+  readonly isAlone?: true;
   /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
   /** The finding is minor if one of these tables is a mere log, which other probes may show. */
@@ -135,6 +140,16 @@ export function responsesOf(
     .flatMap((name) => statuses[name] ?? [])
     .map(formatStatus)
     .join(', ');
+}
+
+/** The label of an interleaving on so many instances of the service. */
+export function raceLabel(instances: number): string {
+  return instances === 2 ? 'on two instances' : 'concurrently';
+}
+
+/** The label of an experiment that injects a fault so many times in a row. */
+export function interruptionLabel(fault: CallFault, times: number): string {
+  return fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
 }
 
 const MAX_ERROR_LENGTH = 100;

@@ -68,6 +68,7 @@ export const HARM = {
   duplicate: 70,
   confirmedIncomplete: 65,
   halfDone: 60,
+  violation: 55,
   crash: 50,
   unavailable: 40,
   bothSucceed: 30,

@@ -9,7 +9,7 @@ import { defectOf, inTransaction } from './defect.ts';
 import type { Defect } from './defect.ts';
 import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
-import { responsesOf } from './finding.ts';
+import { raceLabel, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
 import { excerpt, firstDifference } from './format-values.ts';
 import { omittedLock } from './omitted-lock.ts';
@@ -49,7 +49,7 @@ export function raceFinding(
   });
   const [ab, ba] = [line('A, then B', serial.AB), line('B, then A', serial.BA)];
   const isSymmetric = ab.state === ba.state && (ab.responses === ba.responses || subjects.A === subjects.B);
-  const seen = line(instances === 2 ? 'on two instances' : 'concurrently', outcome);
+  const seen = line(raceLabel(instances), outcome);
   const needsAlone = alone !== undefined && [ab.state, ba.state].includes(seen.state);
 
   const written = outcome.calls.flatMap(({ writes }) => writes);

@@ -85,7 +85,12 @@ export class MariaMachine {
       });
     const otherDatabases = async (): Promise<string[]> =>
       (await query(OTHER_DATABASES)).map(({ name }) => String(name));
-    program.admin = { kind: 'mariadb', query, otherDatabases };
+    const refresh = (): void =>
+      this.enqueue(() => {
+        this.isStale = true;
+        return Promise.resolve();
+      });
+    program.admin = { kind: 'mariadb', query, otherDatabases, refresh };
   }
 
   accept(socket: Socket): void {

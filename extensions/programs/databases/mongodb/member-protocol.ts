@@ -54,7 +54,8 @@ export class MongoMemberProtocol implements ServerProtocol {
   private readonly transactions = new Map<string, number>();
   /** The names of the collections that are known to exist. */
   private readonly collections = new Set<string>();
-  private isStale = true;
+  /** Whether the results of the queries may have changed. */
+  isStale = true;
   /** When the queries are due again, because one has failed on a member that is not the primary; otherwise Infinity. */
   private retryAt = Infinity;
 

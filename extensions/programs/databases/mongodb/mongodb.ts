@@ -117,14 +117,20 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
           for (let attempt = 1; attempt <= STEP_UP.attempts; attempt += 1)
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }
-        if (others.length === 0) program.admin = dataAccess(server, enqueue);
-        else declareProtocol(program, 'mongodb');
-        return new MongoMemberProtocol(program, admin, {
+        const protocol = new MongoMemberProtocol(program, admin, {
           members: membersFor(program),
           database,
           state,
           invariants,
         });
+        const refresh = (): void =>
+          enqueue(() => {
+            protocol.isStale = true;
+            return Promise.resolve();
+          });
+        if (others.length === 0) program.admin = { ...dataAccess(server, enqueue), refresh };
+        else declareProtocol(program, 'mongodb');
+        return protocol;
       },
     });
     nodes = loaded;

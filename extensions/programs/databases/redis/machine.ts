@@ -91,7 +91,11 @@ export class RedisMachine {
     this.snapshot = snapshot;
     this.users = new Users(server);
     this.tasks = new RealTasks(program);
-    program.admin = { kind: 'redis', evaluate: (...call) => this.tasks.result(() => this.evaluate(...call)) };
+    program.admin = {
+      kind: 'redis',
+      evaluate: (...call) => this.tasks.result(() => this.evaluate(...call)),
+      refresh: () => this.enqueue(() => {}),
+    };
     this.sessions = new ClientSessions(program);
     program.expiries = () => (observer.hasTimers ? this.keys.list(program.kernel.now) : []);
     program.process.on('SIGTERM', () => this.shutDown());

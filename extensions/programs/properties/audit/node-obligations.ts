@@ -2,6 +2,7 @@ import type { ObligationResult } from '../../../../sim/index.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import { program } from '../../runtime/current.ts';
 import { programOf } from '../../runtime/program-states.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** What the nodes of each run have recorded, by id. The key is the node list of the run's world. */
 const recorded = new WeakMap<readonly string[], Map<string, ObligationResult>>();
@@ -17,18 +18,22 @@ export function recordObligation(describe: (node: string) => ObligationResult): 
   recorded.set(kernel.nodes, all.set(obligation.id, obligation));
 }
 
+/** Returns what {@link recordObligation} has recorded so far in the run of a program. */
+export function recordedObligations({ kernel }: RunningProgram): readonly ObligationResult[] {
+  return [...(recorded.get(kernel.nodes)?.values() ?? [])];
+}
+
 /** Collects what {@link recordObligation} has recorded in a run. */
 export function nodeAudit(): Audit {
-  let nodes: readonly string[] = [];
+  let any: RunningProgram | undefined;
   return {
     watches: [
       (view) => ({
         onEnd() {
-          for (let node = 0; node < view.nodeCount; node += 1)
-            nodes = programOf(view.state(node))?.kernel.nodes ?? nodes;
+          for (let node = 0; node < view.nodeCount; node += 1) any = programOf(view.state(node)) ?? any;
         },
       }),
     ],
-    results: () => [...(recorded.get(nodes)?.values() ?? [])],
+    results: () => (any === undefined ? [] : recordedObligations(any)),
   };
 }

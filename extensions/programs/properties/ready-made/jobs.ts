@@ -27,6 +27,9 @@ export interface JobOptions extends QuietOptions {
 /** The id of the property of {@link doneAtLeastOnce}. */
 export const DONE_AT_LEAST_ONCE = 'done-at-least-once';
 
+/** The id of the property of {@link doneAtMostOnce}. */
+export const DONE_AT_MOST_ONCE = 'done-at-most-once';
+
 function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined): Workload {
   return {
     key: JSON.stringify([submit.text, at]),
@@ -155,7 +158,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
  * @throws {TypeError} if the options are invalid
  */
 export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
-  const id = 'done-at-most-once';
+  const id = DONE_AT_MOST_ONCE;
   expectKnown('doneAtMostOnce', options, ['submit', 'at', 'recoversWithin']);
   const submit =
     options.submit === undefined
@@ -182,11 +185,12 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
       >();
       const submissions = new Map<string, number>();
       return {
-        ...trackOperations(view, ({ request }) => {
-          const job = submit?.fieldsOf(request)?.job;
-          if (job !== undefined) submissions.set(job, (submissions.get(job) ?? 0) + 1);
-          return null;
-        }),
+        ...(submit !== undefined &&
+          trackOperations(view, ({ request }) => {
+            const job = submit.fieldsOf(request)?.job;
+            if (job !== undefined) submissions.set(job, (submissions.get(job) ?? 0) + 1);
+            return null;
+          })),
         onNote(node, observed) {
           const note = assertionNote(observed);
           if (note?.kind !== 'done') return;

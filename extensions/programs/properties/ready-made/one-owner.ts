@@ -13,7 +13,8 @@ export interface OneOwnerOptions extends Pick<QuietOptions, 'at'> {
   readonly atMost?: number;
 }
 
-const ID = 'one-owner';
+/** The id of the property of {@link oneOwner}. */
+export const ONE_OWNER = 'one-owner';
 
 interface Owner {
   readonly name: string;
@@ -38,10 +39,10 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
     throw new TypeError('oneOwner: atMost must be a whole number of at least 1');
   const allowed = atMost === 1 ? 'one owner' : `${atMost} owners`;
   return {
-    name: ID,
+    name: ONE_OWNER,
     properties: [
       {
-        id: ID,
+        id: ONE_OWNER,
         sentence: `Nothing has more than ${allowed} at a time, as programs report with owning() of lockstep/assert.`,
         precondition: 'a call of owning() in a program',
         requirements: [],
@@ -57,13 +58,13 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
           const note = assertionNote(observed);
           if (note?.kind === 'owns-no-more') owners.delete(`${node} ${note.id}`);
           if (note?.kind !== 'owns') return;
-          report.exercise(ID);
+          report.exercise(ONE_OWNER);
           const { name } = note;
           const others = [...owners.values()].filter((other) => other.name === name);
           owners.set(`${node} ${note.id}`, { name, node, event: view.events });
           if (others.length < atMost) return;
           const nodes = [...others.map((other) => other.node), node];
-          report.violate(ID, {
+          report.violate(ONE_OWNER, {
             node,
             others: [...new Set(nodes)].filter((other) => other !== node),
             message: `Something has more than ${allowed}.`,

@@ -203,7 +203,7 @@ export function formatResponse(response: unknown): string | undefined {
 }
 
 /** Parses JSON; returns any other text unchanged. */
-function parseJsonOrText(text: string): unknown {
+export function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {

@@ -17,6 +17,7 @@ import { program as currentProgram, currentProgramOrNull } from '../../../../pro
 import { createProgramProcess } from '../../../../programs/runtime/program-process.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import { taps } from '../../../../programs/runtime/tap.ts';
+import { DeclaredProperties } from './declared-properties.ts';
 import { SimulatedLab } from './simulated-lab.ts';
 import { SECOND_INSTANCE } from './services.ts';
 
@@ -100,9 +101,9 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
     ...(settings !== undefined && { settings }),
   });
   const build = (input: SystemInput): RunSpec<ProcessTypes> => {
-    const lab = new SimulatedLab();
+    const spec = base.build(generate(input.seed), true);
+    const lab = new SimulatedLab(new DeclaredProperties(base, spec));
     lab.tap.variables = options.variables ?? {};
-    const { system } = base.build(generate(input.seed), true);
     const started = (program: RunningProgram): void => {
       lab.begin(program);
       script.run(lab).then(
@@ -119,12 +120,14 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
       name: 'check',
       properties,
       monitor(view, report) {
+        // The search for a witness adds further monitors to the same world.
+        const parts = lab.view === null ? [lab.declared.monitor(view), lab.doubts.monitor(view)] : [];
         lab.view = view;
         lab.report = report;
-        return { onNote: (node, note) => lab.services.onNote(node, note) };
+        return { parts, onNote: (node, note) => lab.services.onNote(node, note) };
       },
     };
-    return { ...input, system: { ...system, nodes: watched, deployment: [] }, families: [observer] };
+    return { ...input, system: { ...spec.system, nodes: watched, deployment: [] }, families: [observer] };
   };
   return {
     nodes: nodes.map(({ name }) => name),

@@ -10,10 +10,13 @@ import { SqliteStore } from '../../state/sqlite-store.ts';
 import { Stores, storeOf } from '../../state/stores.ts';
 import type { StoreAccess, TableChange } from '../../state/stores.ts';
 import type { Actor } from '../actor.ts';
+import type { DeclaredViolation } from '../declared-violation.ts';
 import { LabError } from '../lab-error.ts';
 import type { Crash, Lab, Timeouts, WholeResponse } from '../lab.ts';
 import { Traffic } from '../traffic.ts';
+import type { DeclaredProperties } from './declared-properties.ts';
 import { sendRequest } from './http-client.ts';
+import { RunDoubts } from './run-doubts.ts';
 import { Scheduler } from './scheduler.ts';
 import { Services } from './services.ts';
 import { SimulatedSessions } from './sessions.ts';
@@ -46,6 +49,8 @@ export class SimulatedLab implements Lab {
     lateWork: 5 * SECOND,
   };
   readonly separatesRuns = 'always';
+  readonly declared: DeclaredProperties;
+  readonly doubts = new RunDoubts();
   readonly services = new Services();
   readonly sessions = new SimulatedSessions(this.services, () => this.scheduler);
   readonly traffic = new Traffic({
@@ -71,6 +76,19 @@ export class SimulatedLab implements Lab {
   readonly stores = new Stores();
   /** Whether no request has got past a rate limit since the last wait for one. */
   private hasWaitedWithoutSuccess = false;
+
+  constructor(declared: DeclaredProperties) {
+    this.declared = declared;
+  }
+
+  get violations(): readonly DeclaredViolation[] {
+    return this.declared.violations;
+  }
+
+  /** One sentence for each thing so far that leaves a check incomplete, and belongs to no probe. */
+  get omissions(): readonly string[] {
+    return [...this.tap.lateWrites.sentences, ...this.doubts.sentences(this.scheduler.program)];
+  }
 
   get now(): Micros {
     return this.view?.now ?? 0;
@@ -131,7 +149,8 @@ export class SimulatedLab implements Lab {
     return this.sleep(REPEAT_DELAY);
   }
 
-  beginExperiment(): void {
+  beginExperiment(base: Snapshot): void {
+    if (!this.declared.isEmpty) this.declared.begin(this.stores.isInitial(base));
     this.traffic.clear();
     this.webhooks.length = 0;
     this.experiments += 1;
@@ -146,6 +165,7 @@ export class SimulatedLab implements Lab {
     const { scheduler, tap } = this;
     const endpoint = this.services.endpoint(scheduler, request.host, instance);
     tap.lateWrites.sent(actor, request);
+    const responded = this.declared.sent(actor, request);
     tap.causes.current = { actor, sender: null, stack: [] };
     const close = sendRequest(
       scheduler.program.kernel,
@@ -153,6 +173,7 @@ export class SimulatedLab implements Lab {
       this.sessions.apply(request),
       (response) => {
         this.hasWaitedWithoutSuccess &&= response.status === TOO_MANY_REQUESTS;
+        responded(response);
         receive(response);
         scheduler.notify();
       },
@@ -214,6 +235,11 @@ export class SimulatedLab implements Lab {
     await this.waitUntilReady();
   }
 
+  async restartOn(state: Snapshot): Promise<void> {
+    await this.restore(state);
+    await this.restart();
+  }
+
   /**
    * Runs a request that is known to succeed in a state. If it fails, the service may remember other data, such as settings that it has
    * read at its start: it is restarted on this state, and the request runs again.
@@ -225,8 +251,7 @@ export class SimulatedLab implements Lab {
   ): Promise<T> {
     const first = await attempt();
     if (isAsExpected(first) || this.futileRestarts >= MAX_FUTILE_RESTARTS) return first;
-    await this.restore(state);
-    await this.restart();
+    await this.restartOn(state);
     const second = await attempt();
     if (!isAsExpected(second)) this.futileRestarts += 1;
     return second;
@@ -236,8 +261,13 @@ export class SimulatedLab implements Lab {
     return this.retryWhileLocked('read', () => this.stores.read());
   }
 
-  restore(snapshot: Snapshot): Promise<Snapshot> {
-    return this.retryWhileLocked('restored', () => this.stores.restore(snapshot));
+  async restore(snapshot: Snapshot): Promise<Snapshot> {
+    this.declared.end();
+    const restored = await this.retryWhileLocked('restored', () => this.stores.restore(snapshot));
+    for (const program of this.declared.isEmpty ? [] : [...this.programs.values()])
+      if (program.admin?.refresh !== undefined)
+        await this.scheduler.runOn(program, () => program.admin?.refresh?.());
+    return restored;
   }
 
   /** The running program has opened an SQLite database. */

@@ -68,6 +68,7 @@ export function outcome(
     startedAt: NOW,
     endedAt: NOW + 100,
     crash: null,
+    violations: [],
     hasOpenTransaction: false,
     wasRestarted: false,
     ...rest,

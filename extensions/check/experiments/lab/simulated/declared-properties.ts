@@ -1,0 +1,202 @@
+import { propertyIdOf } from '../../../../../sim/index.ts';
+import type {
+  DefinedSystem,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  PropertyFamily,
+  RunSpec,
+  WorldView,
+} from '../../../../../sim/index.ts';
+import { isInvariant } from '../../../../../sim/checks/invariants/always.ts';
+import { stateViewOf } from '../../../../../sim/checks/invariants/state-view.ts';
+import { thrownText } from '../../../../../sim/primitives/values/thrown-text.ts';
+import { PropertyChecker } from '../../../../../sim/world/property-checker.ts';
+import { isInvariantNote } from '../../../../programs/databases/shared/invariants.ts';
+import type { InvariantNote } from '../../../../programs/databases/shared/invariants.ts';
+import { ASSERTIONS_HOLD } from '../../../../programs/properties/assertions.ts';
+import type { StepRequest } from '../../flow/step.ts';
+import type { Actor } from '../actor.ts';
+import type { DeclaredViolation, ViolationDoubt } from '../declared-violation.ts';
+import type { WholeResponse } from '../lab.ts';
+import { hasMemory, isCheckable, readsResponses } from './checkable-properties.ts';
+import { experimentView } from './experiment-view.ts';
+import { plannedFormOf, plannedResponse } from './planned-requests.ts';
+
+type Family = PropertyFamily<ProcessTypes>;
+type View = WorldView<ProcessTypes>;
+
+/** The origin of a request of the plan. */
+const PLAN = -1;
+
+/** What is known of the experiment in progress. */
+interface Watch {
+  readonly view: View;
+  /** Whether it starts from the system's initial data, so that it has no past. */
+  readonly isFromStart: boolean;
+  /** The checker of each family that has not been violated yet. */
+  readonly checkers: Map<Family, PropertyChecker<ProcessTypes>>;
+  readonly actors: Actor[];
+  /** The requests and responses since the last step. User code must not run within the step of the check's script. */
+  readonly pending: ((monitor: Monitor<ProcessTypes>) => void)[];
+  readonly violations: DeclaredViolation[];
+  /** Whether the properties have seen the data before the first request. */
+  hasBaseline: boolean;
+  /** Whether it has a request that the system does not list. Invariants say nothing about the response to that. */
+  hasUnplanned: boolean;
+}
+
+/**
+ * Checks the properties of the user's system in experiments. Each experiment gets new monitors, as if it were a run of
+ * its own, so that they see neither the restoring of the data nor the experiments before it.
+ */
+export class DeclaredProperties {
+  private readonly base: DefinedSystem;
+  private readonly spec: RunSpec<ProcessTypes>;
+  private families: readonly Family[] = [];
+  private view: View | null = null;
+  /** The latest result of each database invariant. A database reports only its changes. */
+  private readonly results = new Map<string, readonly [NodeIndex, InvariantNote]>();
+  private watch: Watch | null = null;
+
+  /** `spec` is a run of `base`. */
+  constructor(base: DefinedSystem, spec: RunSpec<ProcessTypes>) {
+    this.base = base;
+    this.spec = spec;
+  }
+
+  /** Whether the system has no property that experiments can check. */
+  get isEmpty(): boolean {
+    return this.families.length === 0;
+  }
+
+  /** The violations since {@link begin}, at most one of each property. */
+  get violations(): readonly DeclaredViolation[] {
+    return [...(this.watch?.violations ?? [])];
+  }
+
+  /** Returns the monitor through which the lab's world reports its events. */
+  monitor(view: View): Monitor<ProcessTypes> {
+    this.view = view;
+    this.families = this.spec.families.filter((family) => isCheckable(family, view));
+    if (this.isEmpty) return {};
+    return {
+      onStep: (...step) => this.notify((monitor) => monitor.onStep?.(...step)),
+      onStop: (...stop) => this.notify((monitor) => monitor.onStop?.(...stop)),
+      onNote: (node, note) => {
+        this.notify((monitor) => monitor.onNote?.(node, note));
+        if (isInvariantNote(note)) this.results.set(`${node} ${note.sentence}`, [node, note]);
+      },
+    };
+  }
+
+  /** Begins an experiment. `isFromStart` says whether its data are the system's initial data. */
+  begin(isFromStart: boolean): void {
+    const { view, base } = this;
+    if (view === null) return;
+    const names = stateViewOf(view).nodes;
+    this.watch = {
+      view: experimentView(
+        view,
+        base.nodes.filter((name) => !names.includes(name)),
+      ),
+      isFromStart,
+      checkers: new Map(),
+      actors: [],
+      pending: [],
+      violations: [],
+      hasBaseline: false,
+      hasUnplanned: false,
+    };
+  }
+
+  /** Ends the experiment, if there is one. */
+  end(): void {
+    this.watch = null;
+  }
+
+  /** Records a request of the experiment. Returns the function that records its response. */
+  sent(actor: Actor, request: StepRequest): (response: WholeResponse) => void {
+    const { watch } = this;
+    if (watch === null) return () => {};
+    const id = watch.actors.push(actor);
+    const planned = plannedFormOf(request, this.base.requests ?? {});
+    watch.hasUnplanned ||= planned === undefined && request.isWebhook !== true;
+    if (planned === undefined) return () => {};
+    const { view, pending } = watch;
+    const node = stateViewOf(view).nodes.indexOf(planned.node);
+    pending.push((monitor) => monitor.onRequest?.(node, id, planned.body, PLAN, view.now));
+    return (response) =>
+      void pending.push((monitor) =>
+        monitor.onRespond?.(node, id, plannedResponse(request, planned, response), PLAN),
+      );
+  }
+
+  private notify(event: (monitor: Monitor<ProcessTypes>) => void): void {
+    const { watch } = this;
+    if (watch === null) return;
+    if (!watch.hasBaseline) this.checkBaseline(watch);
+    for (const each of [...watch.pending.splice(0), event]) this.check(watch, each);
+  }
+
+  private checkBaseline(watch: Watch): void {
+    for (const family of this.families) watch.checkers.set(family, this.checkerOf(family, watch));
+    this.check(watch, (monitor, family) => {
+      if (isInvariant(family)) monitor.onStep?.(0, undefined, watch.view.state(0), null);
+      else for (const [node, note] of this.results.values()) monitor.onNote?.(node, note);
+    });
+    watch.hasBaseline = true;
+  }
+
+  private check(watch: Watch, event: (monitor: Monitor<ProcessTypes>, family: Family) => void): void {
+    for (const [family, checker] of [...watch.checkers]) {
+      try {
+        for (const monitor of checker.monitors) event(monitor, family);
+      } catch (error) {
+        this.record(watch, family, { seen: `it throws: ${thrownText(error)}`, hasThrown: true });
+        continue;
+      }
+      const { violation } = checker;
+      if (violation === null) continue;
+      const { property, expected, seen } = violation;
+      if (family.name !== ASSERTIONS_HOLD) this.record(watch, family, { property, seen });
+      else {
+        this.record(watch, family, { property: propertyIdOf(expected), sentence: expected, seen });
+        // The family also covers all other assertions.
+        watch.checkers.set(family, this.checkerOf(family, watch));
+      }
+    }
+  }
+
+  private record(
+    watch: Watch,
+    family: Family,
+    found: Partial<DeclaredViolation> & { readonly seen: string; readonly hasThrown?: true },
+  ): void {
+    const { property = family.name, seen, hasThrown } = found;
+    const { sentence = family.properties.find(({ id }) => id === property)?.sentence ?? property } = found;
+    const { view, actors, violations, hasBaseline, isFromStart } = watch;
+    watch.checkers.delete(family);
+    const needsResponses = readsResponses(family, view);
+    // Such an invariant is about other requests than those of this experiment.
+    if (needsResponses && (watch.hasUnplanned || !hasBaseline)) return;
+    const ofDatabases = (this.base.programs ?? []).flatMap(({ invariants = [] }) => invariants);
+    const lacksPast = !isFromStart && (needsResponses || hasMemory(family, ofDatabases));
+    const mayAssumeNoFault = needsResponses && actors.some(({ fault }) => fault !== null);
+    const doubt: ViolationDoubt | null =
+      hasThrown === true
+        ? 'error'
+        : !hasBaseline
+          ? 'before'
+          : lacksPast || mayAssumeNoFault
+            ? 'history'
+            : null;
+    if (violations.every((each) => each.property !== property))
+      violations.push({ property, sentence, seen, after: actors.at(-1)?.name ?? 'A', doubt });
+  }
+
+  private checkerOf(family: Family, { view }: Watch): PropertyChecker<ProcessTypes> {
+    const { accept, system } = this.spec;
+    return new PropertyChecker([family], undefined, view, [], { accept, instances: system.instances });
+  }
+}
