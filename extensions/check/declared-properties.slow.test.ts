@@ -296,7 +296,7 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
   it('if the second request of a sequence gets no response', async () => {
     const handler = "return (await take('where stock > 0')) ? 201 : new Promise(() => {});";
     expect((await checked({ handler })).partlyChecked).toEqual([
-      { route: 'POST /orders', reason: expect.stringContaining('in sequence') },
+      { route: 'POST /orders', reason: expect.stringContaining('in sequence') as string },
     ]);
   });
 

@@ -8,6 +8,7 @@ import { faultyCodeAudit } from './faulty-code.ts';
 import { growthAudit } from './growth-audit.ts';
 import { nodeAudit } from './node-obligations.ts';
 import { recordAudit } from './record-audit.ts';
+import { rejectedStatementAudit } from './rejected-statements.ts';
 import { responseAudit } from './response-audit.ts';
 import { writeAudit } from './write-audit.ts';
 
@@ -20,6 +21,7 @@ export function programAudit(run: AuditedRun): Audit {
     connectionAudit(run),
     effectAudit(run),
     faultyCodeAudit(run),
+    rejectedStatementAudit(run),
     growthAudit(run),
     writeAudit(run),
     refusalAudit,

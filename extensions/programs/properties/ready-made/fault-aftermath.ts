@@ -68,6 +68,12 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
     return [this.resetAt, this.failedAt].some((times) => request.requestedAt <= this.behind(request, times));
   }
 
+  /** Whether a request may have reached a server, directly or through others. */
+  mayReach(request: SentRequest, server: NodeIndex): boolean {
+    const leadsThere = (first: NodeIndex): boolean => this.contacts.calledBy(first).has(server);
+    return !this.clients.has(server) && this.serversOf(request).some(leadsThere);
+  }
+
   onFault(fault: Fault): void {
     const { view } = this;
     this.hasBegun = true;
@@ -109,10 +115,7 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
 
   /** The latest of the times of a request's node and of those that it may have reached. */
   private behind(request: SentRequest, times: ReadonlyMap<NodeIndex, Micros>): Micros {
-    const servers = this.serversOf(request);
-    const isReached = (other: NodeIndex): boolean =>
-      !this.clients.has(other) && servers.some((server) => this.contacts.calledBy(server).has(other));
-    return latestOf(times, (other) => other === request.node || isReached(other));
+    return latestOf(times, (other) => other === request.node || this.mayReach(request, other));
   }
 }
 
