@@ -87,6 +87,8 @@ export function loadOpenApi(file: string): OpenApiDefinition {
       if (mismatch !== undefined && isRunning()) doubtRequest(name, mismatch);
       if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
+      else if (isRunning() && request.state.calls.some((call) => isRelated(call.path, request.path)))
+        doubtRead(name);
       return { ...exampleResult, body: fitExampleToRequest(exampleResult.body, request, path) };
     };
     const key = parameters
@@ -124,6 +126,22 @@ function doubtRequest(operation: string, mismatch: string): void {
       `the operation ${operation} of ${node}`,
       `because a request contradicts the OpenAPI file: ${mismatch}`,
       'Correct the request or the file, or handle the operation in the option routes.',
+    ),
+  );
+}
+
+/** Whether two paths name the same resource, or a collection and one of its items. */
+function isRelated(a: string, b: string): boolean {
+  return a === b || posix.dirname(a) === b || posix.dirname(b) === a;
+}
+
+/** The file does not say what a write changes, so a read returns its example, whatever the real API would. */
+function doubtRead(operation: string): void {
+  recordObligation((node) =>
+    doubt(
+      `the operation ${operation} of ${node}`,
+      'because its response does not show the earlier write to that resource',
+      'Handle the operation in the option routes, where state.calls has the writes.',
     ),
   );
 }
