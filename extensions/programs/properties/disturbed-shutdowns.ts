@@ -1,6 +1,8 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import type { FaultPeriod } from '../../../sim/checks/service/fault-periods.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { isSegment } from '../os/tcp/segment.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import { isServiceFault } from '../services/service-faults.ts';
@@ -12,6 +14,11 @@ import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 
 /** The keys of the faults that send a program its signal. */
 const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
+
+/** The keys of the faults that only hold up messages, so that a program which waits for none cannot notice them. */
+const DELAYING_KEYS = ['pause', 'partition', 'isolate', 'cut', 'flap', 'clog', 'slow', 'lossy'];
+
+const CONNECTION_CHANGES = ['syn', 'fin', 'rst'];
 
 /** A shutdown that waits for a peer this long without a break is being held up. */
 const MIN_WAIT = SECOND;
@@ -40,6 +47,8 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly heldUpAt = new Map<NodeIndex, Micros>();
   /** When each node's program has last failed to reach a server. */
   private readonly unreachedAt = new Map<NodeIndex, Micros>();
+  /** When each node's program has last opened or closed a connection, apart from its exit. */
+  private readonly changedAt = new Map<NodeIndex, Micros>();
   private readonly shutdowns = new WeakMap<RunningProgram, Shutdown>();
   /** When each mock has last injected a fault. */
   private readonly mockFaults = new Map<NodeIndex, Micros>();
@@ -54,6 +63,11 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, note: unknown): void {
     if (isServiceFault(note)) this.mockFaults.set(node, this.view.now);
     else if ((note as UnreachedNote | null)?.kind === 'unreached') this.unreachedAt.set(node, this.view.now);
+  }
+
+  onSend(from: NodeIndex, _to: NodeIndex, payload: unknown): void {
+    if (!isSegment(payload) || !CONNECTION_CHANGES.includes(payload.kind)) return;
+    if (programOf(this.view.state(from))?.hasTerminated === false) this.changedAt.set(from, this.view.now);
   }
 
   onRequest(node: NodeIndex): void {
@@ -80,13 +94,20 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   isDisturbed(node: NodeIndex, program: RunningProgram, signalledAt: Micros): boolean {
     const { view, contacts } = this;
     const ownSignals = STOPPING_KEYS.map((key) => `${key} ${view.name(node)}`);
-    const hasFault = (since: Micros, isAmong: (other: NodeIndex) => boolean): boolean =>
+    const faultsSince = (since: Micros, isAmong: (other: NodeIndex) => boolean): readonly FaultPeriod[] =>
       this.periods
         .touching(isAmong, contacts)
-        .some(({ name, until }) => until >= since && !ownSignals.includes(name));
+        .filter(({ name, until }) => until >= since && !ownSignals.includes(name));
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
-    if (hasFault(signalledAt, (other) => contacts.mayNeed(node, other))) return true;
     const shutdown = this.shutdownOf(program);
+    const hasWaited =
+      view.now - signalledAt >= MIN_WAIT || shutdown.waitsSince !== null || shutdown.longestWait > 0;
+    // A connection that an earlier timeout has closed makes a call fail at once.
+    const mayNotice = ({ name, from }: FaultPeriod): boolean =>
+      hasWaited ||
+      !DELAYING_KEYS.includes(name.split(' ')[0] ?? '') ||
+      (this.changedAt.get(node) ?? -Infinity) >= from;
+    if (faultsSince(signalledAt, (other) => contacts.mayNeed(node, other)).some(mayNotice)) return true;
     if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
     const isStalled =
       (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt || this.longestWaitOf(shutdown) >= MIN_WAIT;
@@ -94,7 +115,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     // A server may still be recovering, or keep a lock for another program that a fault has hit.
     const linked = contacts.around([node], this.clients);
     return (
-      hasFault(signalledAt - SETTLING_TIME, (other) => linked.has(other)) ||
+      faultsSince(signalledAt - SETTLING_TIME, (other) => linked.has(other)).length > 0 ||
       openSessions(view).some(
         ({ database, session, isOrphaned }) =>
           isOrphaned &&

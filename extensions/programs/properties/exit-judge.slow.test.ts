@@ -164,6 +164,31 @@ it.each<[string, Fault]>([
   expect((await stoppedWith(FORCED_EXIT, fault)).violation).toBeNull();
 });
 
+it.each<[string, Fault]>([
+  ['a pause of its peer', { kind: 'pause', node: 'peer', for: 15 * SECOND }],
+  ['a partition from its peer', partitionOf('app')],
+])('does not excuse a shutdown that has not waited for anything during %s', async (_name, fault) => {
+  const server =
+    "import net from 'node:net'; net.createServer((socket) => socket.on('data', () => socket.write('!'))).listen(80);";
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => setTimeout(() => process.exit(1), 10));
+    setTimeout(() => net.connect(80, 'peer').resume().write('?'), 1000);`);
+  const system = defineSystem({ nodes: { app, peer: programWith(server) }, duration: 40 * SECOND });
+  const signal = { kind: 'crash', node: 'app', signal: 'SIGTERM' } as const;
+  const run = await observedRun(system, {
+    faults: [
+      { at: 5 * SECOND, fault },
+      { at: 15 * SECOND, fault: signal },
+    ],
+  });
+  expect(run.violation?.property).toBe('no-crash');
+});
+
+it('excuses a quick shutdown that gives up on a paused peer', async () => {
+  const handler = 'setTimeout(() => process.exit(1), 200)';
+  expect((await stoppedWith(handler, pauseOf('peer'))).violation).toBeNull();
+});
+
 it.each([
   ['awaits its response', 'slowAnswer', undefined],
   ['has its response', 'error', 'no-crash'],
