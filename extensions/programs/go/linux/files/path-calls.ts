@@ -93,6 +93,9 @@ export function pathCalls(process: LinuxProcess): Calls {
     newfstatat(folder, name, into, flags) {
       const device = devices.get(memory.text(name));
       if (device !== undefined) return writeSpecialStatus(process, new Device(0, device).type, into);
+      // Programs test for this folder to learn whether the process that has left a lock file is alive.
+      if (memory.text(name) === `/proc/${running.process.pid}`)
+        return writeSpecialStatus(process, 'folder', into);
       return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
     },
     statfs: (name, into) =>

@@ -8,6 +8,11 @@ import type { LinuxProcess } from '../linux-process.ts';
 const STAT_BYTES = 128;
 const STATFS_BYTES = 120;
 const SECTOR_BYTES = 512;
+const SPECIAL_PERMISSIONS: Partial<Record<Description['type'], number>> = {
+  device: 0o666,
+  socket: 0o777,
+  folder: 0o555,
+};
 const TYPE_BITS = 0o17_0000;
 const MAX_NAME_BYTES = 255;
 
@@ -37,7 +42,7 @@ export function writeStatus({ memory, running }: LinuxProcess, node: Inode, into
 
 /** Writes the `struct stat` of a file that is not on the disk. */
 export function writeSpecialStatus({ memory }: LinuxProcess, type: Description['type'], into: number): 0 {
-  const permissions = type === 'device' ? 0o666 : type === 'socket' ? 0o777 : 0o600;
+  const permissions = SPECIAL_PERMISSIONS[type] ?? 0o600;
   return memory.setStruct(
     into,
     [0, 0, pair(FILE_TYPES[type] | permissions, 1), pair(USER_ID, USER_ID)],
