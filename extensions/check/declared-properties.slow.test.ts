@@ -182,6 +182,12 @@ describe('a check fails', { timeout: 120_000 }, () => {
     expect((await checked({ handler, db: SQL_INVARIANT })).ids).toEqual(['race POST /orders (items)']);
   });
 
+  it('on an assertion at the start of the service', async () => {
+    await expect(checked({ start: "always('the queue is known', false);" })).rejects.toThrow(
+      'an assertion fails when the service starts: the queue is known',
+    );
+  });
+
   it('on a crash that the second request of a sequence causes', async () => {
     const handler = `if (await take('where stock > 0')) return 201;
       setImmediate(() => { throw new Error('sold out'); });
@@ -275,6 +281,13 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
       ids: [],
       minor: [{ id: 'violation before the requests (no-stock-is-below-zero)' }],
     });
+  });
+
+  it('if the data of MariaDB does so', async () => {
+    const nodes = `shop: lockstep.mariadb({ database: 'shop', schema: '../schema.sql', ${SQL_INVARIANT} }),`;
+    expect((await checked({ handler: OVERSELLS, stock: -1, nodes })).minor).toMatchObject([
+      { id: 'violation before the requests (no-stock-is-below-zero)' },
+    ]);
   });
 
   it('if a violation may be due to the responses that an experiment lacks', async () => {

@@ -77,8 +77,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     };
     let skipped: string | null;
     try {
-      await lab.waitUntilReady();
-      await lab.read();
+      await lab.start();
       ({ skipped } = await runProbe(lab, { ...probe, state: snapshotOfStored(probe.state) }, listener));
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

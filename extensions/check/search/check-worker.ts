@@ -117,10 +117,7 @@ export class CheckWorker {
       this.close();
       const start = this.host.clock();
       this.current = { world: await WarmWorld.create(this.loaded.system, options), key };
-      const started = await this.current.world.run(
-        (lab) => lab.waitUntilReady().then(() => lab.read()),
-        isWanted,
-      );
+      const started = await this.current.world.run((lab) => lab.start(), isWanted);
       if (started === null) return null;
       this.startMs = this.host.clock() - start;
     }

@@ -34,6 +34,7 @@ interface Watch {
   readonly view: View;
   /** Whether it starts from the system's initial data, so that it has no past. */
   readonly isFromStart: boolean;
+  readonly families: readonly Family[];
   /** The checker of each family that has not been violated yet. */
   readonly checkers: Map<Family, PropertyChecker<ProcessTypes>>;
   readonly actors: Actor[];
@@ -80,6 +81,11 @@ export class DeclaredProperties {
     this.view = view;
     this.families = this.spec.families.filter((family) => isCheckable(family, view));
     if (this.isEmpty) return {};
+    // The data may be meant for tests, so only the service's own assertions concern its first start.
+    this.begin(
+      true,
+      this.families.filter(({ name }) => name === ASSERTIONS_HOLD),
+    );
     return {
       onStep: (...step) => this.notify((monitor) => monitor.onStep?.(...step)),
       onStop: (...stop) => this.notify((monitor) => monitor.onStop?.(...stop)),
@@ -91,7 +97,7 @@ export class DeclaredProperties {
   }
 
   /** Begins an experiment. `isFromStart` says whether its data are the system's initial data. */
-  begin(isFromStart: boolean): void {
+  begin(isFromStart: boolean, families = this.families): void {
     const { view, base } = this;
     if (view === null) return;
     const names = stateViewOf(view).nodes;
@@ -101,6 +107,7 @@ export class DeclaredProperties {
         base.nodes.filter((name) => !names.includes(name)),
       ),
       isFromStart,
+      families,
       checkers: new Map(),
       actors: [],
       pending: [],
@@ -140,7 +147,7 @@ export class DeclaredProperties {
   }
 
   private checkBaseline(watch: Watch): void {
-    for (const family of this.families) watch.checkers.set(family, this.checkerOf(family, watch));
+    for (const family of watch.families) watch.checkers.set(family, this.checkerOf(family, watch));
     this.check(watch, (monitor, family) => {
       if (isInvariant(family)) monitor.onStep?.(0, undefined, watch.view.state(0), null);
       else for (const [node, note] of this.results.values()) monitor.onNote?.(node, note);

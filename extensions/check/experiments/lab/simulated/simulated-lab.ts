@@ -215,6 +215,19 @@ export class SimulatedLab implements Lab {
     this.scheduler.program.kernel.note({ kind: 'service', text });
   }
 
+  /**
+   * Waits for the first start of the service, and reads the initial data.
+   *
+   * @throws {LabError} if the service does not start, or one of its assertions fails meanwhile
+   */
+  async start(): Promise<void> {
+    await this.waitUntilReady();
+    await this.read();
+    const [failed] = this.violations;
+    if (failed !== undefined)
+      throw new LabError(`an assertion fails when the service starts: ${failed.sentence}`);
+  }
+
   async waitUntilReady(): Promise<void> {
     const { scheduler, traffic } = this;
     this.sessions.clear();
