@@ -3,8 +3,6 @@ import { missing } from '../../sim/primitives/values/missing.ts';
 import {
   ANY_CLIENT,
   BUILT_IN,
-  BranchedRun,
-  TrialWatch,
   clientObserver,
   createWorld,
   withMeasuresCheckedAtEnd,
@@ -32,6 +30,7 @@ import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../ba
 import { sourceMapper } from '../code/source-lines.ts';
 import { withMeasuredSteps } from '../coverage/measured-run.ts';
 import { invisibly } from '../debug/visible-run.ts';
+import { TrialRunner } from '../explain/trial-runner.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices, watchedRun } from '../run/run-world.ts';
@@ -166,19 +165,15 @@ function processSystem(loaded: LoadedSystem, recipe: RunRecipe): ProcessSystem {
 
 function experimentsOf(loaded: LoadedSystem, recipe: RunRecipe): Experiments {
   const { clientTerms: terms = ANY_CLIENT } = loaded.system;
+  const specOfInput = (input: SystemInput): RunSpec<ProcessTypes> =>
+    specOf(loaded, { input, selected: null });
+  const trials = new TrialRunner(specOfInput, terms, loaded.isShipped === true);
   return {
     input: recipe.input,
     variations: loaded.system.variations?.(recipe.input) ?? [],
     terms,
-    names: () => specOf(loaded, { input: recipe.input, selected: null }).system.nodes.map(({ name }) => name),
-    make: ({ input, branch }, yieldNow) =>
-      withUserErrors(loaded, async () => {
-        const spec = specOf(loaded, { input, selected: null });
-        const watch = new TrialWatch(input, terms, spec.system, branch === null);
-        const world = createWorld({ ...spec, families: [], watch: watch.watches });
-        await inSlices(branch === null ? world : new BranchedRun(world, branch), yieldNow);
-        return watch.outcome(world.view.now);
-      }),
+    names: () => specOfInput(recipe.input).system.nodes.map(({ name }) => name),
+    make: (trial, yieldNow) => withUserErrors(loaded, () => trials.run(trial, yieldNow)),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { BoundedSteps } from '../../../sim/checks/acceptance/bounded-steps.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
-import type { AcceptanceControls } from '../../../sim/world/spec/acceptance.ts';
+import type { AcceptanceControls, Routine } from '../../../sim/world/spec/acceptance.ts';
 import type { ClusterContext, View } from '../../properties/cluster.ts';
 import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
@@ -18,6 +18,8 @@ export interface Phase {
   readonly cluster: ClusterSurvey;
   /** The voters that the step `minorityDown` keeps down. */
   readonly minority: NodeIndex[];
+  /** The routine, once it has begun. As a field, it begins again in a world that `explain` has rewound to an earlier time. */
+  routine?: Routine;
 }
 
 /** Powers a node off, until a step starts it again. */

@@ -55,18 +55,22 @@ export function withAcceptance(
       const client = new NewClient(phase, system.nodes.length, unusedKey(plan));
       return {
         observer: { parts: [cluster, client] },
-        routine: withoutStops(routineOf(phase, client, acceptance, streams(seed))),
+        routine: driven(phase, () => routineOf(phase, client, acceptance, streams(seed))),
       };
     },
   };
 }
 
 /**
- * Continues a routine after a missed goal, which ends the run only if its property is checked. The routine still yields
- * `stop` there, so that no concurrent routine acts between the miss and the end of the run.
+ * Begins the phase's routine, and stops when that has ended. It continues after a missed goal, which ends the run only if its
+ * property is checked. The routine still yields `stop` there, so that no concurrent routine acts between the miss and the end
+ * of the run.
  */
-function* withoutStops(routine: Routine): Routine {
-  while (routine.next().done !== true) yield;
+function* driven(phase: Phase, begin: () => Routine): Routine {
+  for (;;) {
+    phase.routine ??= begin();
+    yield phase.routine.next().done === true ? 'stop' : undefined;
+  }
 }
 
 function* routineOf(

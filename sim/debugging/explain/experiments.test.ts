@@ -56,6 +56,13 @@ it('targets roles from the branch point on', () => {
   ).toEqual([{}, { c: '@2' }, {}]);
 });
 
+it('does not repeat an experiment by role if none of its faults has one', () => {
+  const run = new ModelledRun({ roles: [['b', '@1']] });
+  for (const byRole of [false, true])
+    run.complete(run.experiments.reproduces(OUTAGE, run.parts.slice(2), { ...START, byRole }, [1]), () => 1);
+  expect(run.trials).toHaveLength(1);
+});
+
 it.each([
   ['b', [0]],
   ['@1', [0]],

@@ -73,6 +73,8 @@ export class Experiments {
    * consists of the experiment's parameters.
    */
   private readonly cache = new Map<string, number>();
+  /** The results of `byRole`, by setting and time. Trials share their start only if their input is the same object. */
+  private readonly inputsByRole = new Map<string, SystemInput>();
 
   constructor(
     { input, variations }: Explained,
@@ -106,11 +108,22 @@ export class Experiments {
         : { ...disturbance, from: start.since, until: disturbance.orUntil };
     const acting = kept.filter((part) => this.endOf(part) > start.since);
     const setting = this.variations.findIndex((variation) => variation.input === from);
+    const plan = keptOf(this.input, this.parts, acting);
+    const byRole = start.byRole
+      ? this.inputsByRole.getOrInsertComputed(`${setting},${start.since}`, () =>
+          this.byRole(from, start.since),
+        )
+      : from;
+    // If no fault of the experiment has a role, it is the same as the one by name.
+    const hasRoles = byRole.plan.faults.some(
+      (timed, position) => timed !== from.plan.faults[position] && plan.faults.has(position),
+    );
+    const input = hasRoles ? byRole : from;
     const among = acting.map(({ kind, position }) => `${kind} ${position}`).sort();
     const experiment = [
       setting,
       start.after,
-      start.byRole,
+      hasRoles,
       disturbance.from,
       span.until,
       disturbance.kind,
@@ -121,8 +134,6 @@ export class Experiments {
       const key = `${draw},${experiment}`;
       let left = cache.get(key);
       if (left === undefined) {
-        const input = start.byRole ? this.byRole(from, start.since) : from;
-        const plan = keptOf(this.input, this.parts, acting);
         const branch = { after: start.after, seed: `draw ${draw}`, until: span.until, kept: plan };
         left = Math.min(1, excessWaitIn(yield { input, branch }, span, baseline) / whole);
         cache.set(key, left);
@@ -260,7 +271,8 @@ export class Experiments {
     const faults = plan.faults.map((timed, position) => {
       const { at } = this.actual.bound?.fault.get(position) ?? timed;
       const roles = this.actual.strikes.get(at)?.roles;
-      if (at < since || roles === undefined || roles.size === 0) return timed;
+      if (at < since || roles === undefined || !nodesOfFault(timed.fault).some((node) => roles.has(node)))
+        return timed;
       const fault = mapNodes(timed.fault, { node: (ref) => roles.get(ref) ?? ref });
       return fault === null ? timed : { ...timed, fault };
     });

@@ -43,7 +43,9 @@ export class TrialWatch {
 
   /** Returns the recorded outcome. `end` is the time at which the run ended or was stopped. */
   outcome(end: Micros): TrialOutcome {
-    return { waits: this.waits?.all ?? [], end, strikes: this.injections, bound: this.bound };
+    // The world may be rewound, which would change the waits in place.
+    const waits = (this.waits?.all ?? []).map((wait) => ({ ...wait }));
+    return { waits, end, strikes: this.injections, bound: this.bound };
   }
 
   private readonly recordInjections: Watch<ProcessTypes> = (view, report) => {
