@@ -11,7 +11,10 @@ import { CAMPAIGN, temporarySandbox } from '../testing/scripted-campaign.ts';
 import { findDecisiveEvent } from './decisive-event.ts';
 
 /** Analyses a counter that exceeds its limit. A rerun takes 1 ms, and fails if it shares the event `decisive`. */
-async function analysed(decisive: number, { limit = 4, forMs = Infinity } = {}) {
+async function analysed(
+  decisive: number,
+  { limit = 4, forMs = Infinity, edit = (text: string) => text } = {},
+) {
   const loaded = asLoaded(
     defineSystem({
       nodes: { a: { timers: [], start: () => 0, step: (count: number) => count + 1 } },
@@ -29,7 +32,7 @@ async function analysed(decisive: number, { limit = 4, forMs = Infinity } = {}) 
     () => undefined,
     () => Promise.resolve(),
   );
-  writeFileSync(join(host.directory, file), `${lines.join('\n')}\n`);
+  writeFileSync(join(host.directory, file), edit(`${lines.join('\n')}\n`));
   const opened = openSystemTrace(readTrace(file, host.directory), loaded, file, host);
   opened.prepared.runBranch = (branch) => {
     branches.push(branch);
@@ -62,6 +65,11 @@ it('finds the event after which reruns fail, with the same seeds before and afte
 it('names the whole run if the time ends before the first comparison', async () => {
   const { found } = await analysed(3, { forMs: 9.5 });
   expect(found).toMatchObject({ runs: 10, events: { first: { n: 1 }, last: { n: found.last } } });
+});
+
+it('refuses a trace whose run has another hash now', async () => {
+  const edit = (text: string): string => text.replace(/"hash":"\w+"/, '"hash":"0123456789abcdef"');
+  await expect(analysed(3, { edit })).rejects.toThrow('the run diverges from the trace');
 });
 
 it('refuses a run that passes', async () => {

@@ -4,7 +4,7 @@ import { DecisiveEventSearch, SECOND } from '../../sim/index.ts';
 import type { Trace, Violation } from '../../sim/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
 import type { TraceAnalysis } from '../backend/run-request.ts';
-import type { PreparedRun, SimulationBackend } from '../backend/simulation-backend.ts';
+import type { OpenTrace, PreparedRun, SimulationBackend } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
@@ -39,7 +39,8 @@ export async function findDecisiveEvent(
       throw new CommandError('trace', 'all steps of this run are fixed, so nothing in it is random', {
         position: { file },
       });
-    const run = await expectReproducedRun(file, opened, yieldNow);
+    // Only the page needs the states of the run, which take far longer to record than the run itself.
+    if (!(await isReproduced(opened, yieldNow))) await expectReproducedRun(file, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();
     const yieldWithinLimit = withTimeLimit(() => host.clock(), request.forMs, yieldNow);
@@ -48,7 +49,9 @@ export async function findDecisiveEvent(
     const [before, after] = search.rise;
     const describe = (n: number): DescribedEvent => describeEvent(eventOf(trace, n), prepared.vocabulary);
     const { curve } = search;
-    const page = request.page ? await writeTracePage(request, opened, run, host, curve) : null;
+    const page = request.page
+      ? await writeTracePage(request, opened, await expectReproducedRun(file, opened, yieldNow), host, curve)
+      : null;
     const found: DecisiveEvent = {
       scenario: prepared.scenario,
       ...substituteOf(prepared),
@@ -64,6 +67,14 @@ export async function findDecisiveEvent(
     };
     return { found, curve };
   });
+}
+
+/** Whether an untraced run has the hash of the trace. If not, `expectReproducedRun` throws the fitting error. */
+function isReproduced({ trace, prepared }: OpenTrace, yieldNow: YieldNow): Promise<boolean> {
+  return prepared.run(yieldNow).then(
+    ({ result }) => result.hash === trace.footer.hash,
+    () => false,
+  );
 }
 
 async function runSearch(
