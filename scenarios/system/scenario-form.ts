@@ -188,7 +188,9 @@ function reductionOf(
       return larger && { ...candidate, scenario: larger };
     },
     isSame: (other) => sameFailure(other, violation),
-    search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
+    search: ({ candidate, failure }, effectivePlanOf) =>
+      runShrinker(candidate.scenario, candidate.seed, failure, effectivePlanOf),
+    readsEffectivePlans: true,
     fileOf(candidate, nearby) {
       const { scenario: shrunk, seed } = candidate;
       const { shrunkWith } = shrunk;

@@ -8,7 +8,7 @@ import { clusterObserver } from '../../observers/findings/cluster-observer.ts';
 import { generateRun } from '../../runs/generate/generate-run.ts';
 import { withMembers } from '../../runs/shrink/fewer-nodes.ts';
 import { freezeScenario } from '../../runs/shrink/freeze.ts';
-import { withoutWorkload } from '../../runs/shrink/less-work.ts';
+import { withoutTraffic } from '../../runs/shrink/less-work.ts';
 import { fileOf } from '../../runs/shrink/shrink-run.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { prepare } from '../../system/prepare.ts';
@@ -95,7 +95,7 @@ describe('regions', () => {
     const scenario = scenarioOf(TWO);
     const frozen = freezeScenario(scenario, generateRun(scenario, 1), 'one-leader-per-term');
     const shrunk = scenarioOf(
-      fileOf({ scenario: withoutWorkload(withMembers(frozen, [1, 2])), seed: 1 }, VOCABULARY),
+      fileOf({ scenario: withoutTraffic(withMembers(frozen, [1, 2])), seed: 1 }, VOCABULARY),
     );
     expect(shrunk.network.regions).toEqual({ east: ['ctrl1'], west: ['ctrl2'] });
     expect(shrunk.faults).toMatchObject([{ fault: { groups: [['ctrl1'], ['ctrl2']] } }]);

@@ -1,12 +1,12 @@
-import { ACTOR, MILLISECOND, mapNodes, nodesOfFault } from '../../../sim/index.ts';
-import type { Micros, Stream, TimedFault } from '../../../sim/index.ts';
-import { canBeAdded } from '../../../sim/debugging/shrink/added-fault.ts';
+import { ACTOR, MILLISECOND, mapNodes } from '../../../sim/index.ts';
+import type { Fault, Micros, Stream, TimedFault } from '../../../sim/index.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import { faultsOf } from './candidate.ts';
 import type { RunSource } from './candidate.ts';
 import { votersOf, withMembers } from './fewer-nodes.ts';
-import { withoutWorkload } from './less-work.ts';
+import { withoutTraffic } from './less-work.ts';
+import { nodeFaultsOf } from './node-faults.ts';
 import { firstElectionOf } from './small-runs.ts';
 
 /** The max number of faults in a chain. A run with more is hard to read. */
@@ -20,13 +20,11 @@ export const chainedFaults: RunSource = ({ candidate: { scenario } }, smallest) 
   // Enough faults on leaders miss any objective, for another reason than the original run did.
   if (faultsOf(smallest.candidate.scenario).length <= MAX_CHAIN || scenario.objectives !== undefined)
     return null;
-  const links = faultsOf(scenario).filter(
-    (timed) => canBeAdded(timed) && 'for' in timed.fault && nodesOfFault(timed.fault).length === 1,
-  );
-  return links.length === 0 ? null : (stream) => drawChain(scenario, links, stream);
+  const pools = [scenario, smallest.candidate.scenario].map(nodeFaultsOf).filter(({ length }) => length > 0);
+  return pools.length === 0 ? null : (stream) => drawChain(scenario, stream.pick(pools), stream);
 };
 
-function drawChain(scenario: Scenario, links: readonly TimedFault[], stream: Stream): Scenario {
+function drawChain(scenario: Scenario, links: readonly Fault[], stream: Stream): Scenario {
   const election = Math.ceil(firstElectionOf(scenario) / 2);
   const repeated = [stream.pick(links), stream.pick(links)].slice(0, stream.int(1, 2));
   // A fault right after an election leaves the new leader with entries that nobody else has.
@@ -35,7 +33,7 @@ function drawChain(scenario: Scenario, links: readonly TimedFault[], stream: Str
   let at: Micros = waits ? 0 : election;
   while (faults.length < MAX_CHAIN) {
     const length = stream.int(Math.ceil(election / 2), 2 * election);
-    const { fault } = stream.pick(repeated);
+    const fault = stream.pick(repeated);
     const moved = mapNodes(fault, { node: () => (waits ? ACTOR : '@leader') }) ?? fault;
     faults.push({
       at,
@@ -48,5 +46,5 @@ function drawChain(scenario: Scenario, links: readonly TimedFault[], stream: Str
   const requests = (scenario.requests ?? []).filter((request) => request.at < duration);
   const chained = { ...scenario, faults, requests, duration: exactRange(duration) };
   const voters = [0, 1, 2].slice(0, votersOf(scenario));
-  return withMembers(stream.chance(0.5) ? withoutWorkload(chained) : chained, voters);
+  return withMembers(stream.chance(0.5) ? withoutTraffic(chained) : chained, voters);
 }

@@ -35,14 +35,26 @@ export const farLessWork: RunPass = farFewerItems<Candidate, Violation, Scenario
 /** A pass that removes clients and requests. */
 export const lessWork: RunPass = inTurn(fewerClients, fewerRequests, fewerClients);
 
-/** A pass that removes the whole workload. */
+/** A pass that removes the whole workload, and if possible the balancer with it. */
 export const noWork: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   const { visits, lists } = scenario.workload ?? {};
-  if (clientsOf(scenario) > 0 || (visits ?? lists) !== undefined) yield withoutWorkload(scenario);
+  if (clientsOf(scenario) === 0 && (visits ?? lists) === undefined) return;
+  if (scenario.balancer !== undefined) yield withoutTraffic(scenario);
+  yield withoutWorkload(scenario);
 });
 
+/** Returns the scenario without its workload and its balancer's health checks, which cause most events of a run. */
+export function withoutTraffic(scenario: Scenario): Scenario {
+  return withoutBalancer(withoutWorkload(scenario));
+}
+
+/** Returns the scenario without its balancer, so that clients contact the members directly. */
+export function withoutBalancer({ balancer: _balancer, ...rest }: Scenario): Scenario {
+  return withSetting(rest, ['workload', 'through'], undefined);
+}
+
 /** Returns the scenario without clients, HTTP visits and list requests. */
-export function withoutWorkload(scenario: Scenario): Scenario {
+function withoutWorkload(scenario: Scenario): Scenario {
   return ['visits', 'lists'].reduce(
     (each, key) => withSetting(each, ['workload', key], undefined),
     withClients(scenario, []),

@@ -1,13 +1,13 @@
-import { mapNodes, nodesOfFault } from '../../../sim/index.ts';
+import { mapNodes } from '../../../sim/index.ts';
 import type { Fault, Micros, NodeRef, Stream } from '../../../sim/index.ts';
-import { canBeAdded } from '../../../sim/debugging/shrink/added-fault.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 import type { Scenario, ScenarioAction } from '../../input/file/scenario.ts';
 import { memberName } from '../../nodes/raft-cluster/system.ts';
 import { faultsOf } from './candidate.ts';
 import type { FailingRun, RunSource } from './candidate.ts';
 import { votersOf, withMembers } from './fewer-nodes.ts';
-import { withoutWorkload } from './less-work.ts';
+import { withoutTraffic } from './less-work.ts';
+import { nodeFaultsOf } from './node-faults.ts';
 import { firstElectionOf } from './small-runs.ts';
 
 /** The max number of faults that hit the node. */
@@ -24,20 +24,13 @@ export const nodeSituations: RunSource = (original, smallest) => {
   const { scenario } = original.candidate;
   const maxFaults = Math.min(MAX_FAULTS, faultsOf(smallest.candidate.scenario).length - 1);
   // Enough faults miss any objective, for another reason than the original run did.
-  if (maxFaults < 2 || scenario.objectives !== undefined || onOneNode(scenario).length === 0) return null;
+  if (maxFaults < 2 || scenario.objectives !== undefined || nodeFaultsOf(scenario).length === 0) return null;
   return (stream) => {
     const source =
-      onOneNode(smallest.candidate.scenario).length > 0 && stream.chance(0.5) ? smallest : original;
+      nodeFaultsOf(smallest.candidate.scenario).length > 0 && stream.chance(0.5) ? smallest : original;
     return drawSituation(source, stream.int(2, maxFaults), stream);
   };
 };
-
-/** Returns the faults that can be aimed at any single node. */
-function onOneNode(scenario: Scenario): readonly Fault[] {
-  return faultsOf(scenario)
-    .filter((timed) => canBeAdded(timed) && 'for' in timed.fault && nodesOfFault(timed.fault).length === 1)
-    .map(({ fault }) => fault);
-}
 
 function drawSituation(
   { candidate: { scenario }, failure }: FailingRun,
@@ -48,7 +41,7 @@ function drawSituation(
   // A missed deadline needs faults that outlast it.
   const wait = failure.atMicros - (failure.since ?? failure.atMicros);
   const role = drawRole(scenario, lead, stream);
-  const faults = onOneNode(scenario);
+  const faults = nodeFaultsOf(scenario);
   const kinds = stream.shuffle([...new Set(faults.map(({ kind }) => kind))]);
   const actions = [...role];
   let at = role.length === 0 ? lead : lead + stream.int(0, Math.ceil(lead / 4));
@@ -66,7 +59,7 @@ function drawSituation(
   const requests = (scenario.requests ?? []).filter((request) => request.at < duration);
   const drawn = { ...scenario, faults: actions, requests, duration: exactRange(duration) };
   const voters = [0, 1, 2].slice(0, votersOf(scenario));
-  return withMembers(stream.chance(0.7) ? withoutWorkload(drawn) : drawn, voters);
+  return withMembers(stream.chance(0.7) ? withoutTraffic(drawn) : drawn, voters);
 }
 
 /** Draws the request that gives the node a role which some node has got in the scenario, or none if it stays a voter. */

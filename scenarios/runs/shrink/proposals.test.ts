@@ -223,3 +223,8 @@ it('gives the actions of a removed client to the operator, and removes visits wi
     { clients: [0, 0] },
   ]);
 });
+
+it('tries a run without its workload first without the balancer, and then with it', () => {
+  const proposed = proposals(noWork, { workload: { visits: [1, 1] }, balancer: {} });
+  expect(proposed.map(({ balancer }) => balancer)).toEqual([undefined, {}]);
+});

@@ -10,6 +10,7 @@ import {
   withCause,
 } from '../../../sim/index.ts';
 import type { ListOf, Violation } from '../../../sim/index.ts';
+import type { EffectivePlanOf } from '../../../sim/debugging/shrink/effective-plan.ts';
 import { restricted } from '../../../sim/debugging/shrink/shrink-search.ts';
 import { toPortable } from '../../../sim/primitives/values/portable-json.ts';
 import { generateRun } from '../generate/generate-run.ts';
@@ -22,6 +23,7 @@ import { printScenario } from '../../input/file/scenario-schema.ts';
 import { farFewerSettings, simplerSettings, rounderSettings } from './simpler-settings.ts';
 import { keyOf, otherSeeds, runOf, withExtraTime } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
+import { effectiveItems } from './effective-items.ts';
 import { fewerNodes } from './fewer-nodes.ts';
 import {
   lastActions,
@@ -53,72 +55,74 @@ const fewerSteps = fewerItems<Candidate, Violation, AcceptanceStep>({
   write: ({ scenario, seed }, acceptance) => ({ scenario: { ...scenario, acceptance }, seed }),
 });
 
-const thenTruncate = (pass: RunPass): RunPass => inTurn(pass, truncateAtFailure);
-
 /** Proposes two other seeds for a shrunk scenario. */
 const fewSeeds = otherSeeds(2, Infinity);
 /** Proposes up to eight other seeds, as far as runs are short. */
 const someSeeds = otherSeeds(8, 600);
 
 /** The passes that remove large parts of a run, mostly with its own seed. Each success makes all later runs faster. */
-const largeCuts: RunPass = inTurn(
-  truncateAtFailure,
-  thenTruncate(farFewerActions),
-  thenTruncate(redrawn(noWork, withExtraTime(fewSeeds))),
-  thenTruncate(redrawn(fewerNodes, withExtraTime(fewSeeds))),
-  repeated(
-    inTurn(
-      thenTruncate(fewerActions),
-      thenTruncate(unlimitedWaits),
-      thenTruncate(lastActions),
-      thenTruncate(fewerNodes),
+const largeCuts = (thenTrim: (pass: RunPass) => RunPass): RunPass =>
+  inTurn(
+    thenTrim(farFewerActions),
+    thenTrim(redrawn(noWork, withExtraTime(fewSeeds))),
+    thenTrim(redrawn(fewerNodes, withExtraTime(fewSeeds))),
+    repeated(
+      inTurn(thenTrim(fewerActions), thenTrim(unlimitedWaits), thenTrim(lastActions), thenTrim(fewerNodes)),
+      3,
     ),
-    3,
-  ),
-  thenTruncate(farLessWork),
-  thenTruncate(fewerClients),
-  fewerSteps,
-  farFewerSettings,
-  simplerSettings,
-);
+    thenTrim(farLessWork),
+    thenTrim(fewerClients),
+    fewerSteps,
+    farFewerSettings,
+    simplerSettings,
+  );
 
 /** The passes that remove small parts, which take many runs. */
-const smallCuts: RunPass = inTurn(
-  repeated(
-    inTurn(
-      thenTruncate(redrawn(fewerActions, withExtraTime(someSeeds))),
-      thenTruncate(redrawn(lastActions, fewSeeds)),
-      thenTruncate(redrawn(noWork, withExtraTime(someSeeds))),
-      thenTruncate(redrawn(fewerNodes, withExtraTime(someSeeds))),
-      thenTruncate(redrawn(farLessWork, fewSeeds)),
-      thenTruncate(lessWork),
-      thenTruncate(simplerSettings),
-      fewerSteps,
-      thenTruncate(simplerActions),
-      thenTruncate(redrawn(shorterGaps, fewSeeds)),
+const smallCuts = (thenTrim: (pass: RunPass) => RunPass): RunPass =>
+  inTurn(
+    repeated(
+      inTurn(
+        thenTrim(redrawn(fewerActions, withExtraTime(someSeeds))),
+        thenTrim(redrawn(lastActions, fewSeeds)),
+        thenTrim(redrawn(noWork, withExtraTime(someSeeds))),
+        thenTrim(redrawn(fewerNodes, withExtraTime(someSeeds))),
+        thenTrim(redrawn(farLessWork, fewSeeds)),
+        thenTrim(lessWork),
+        thenTrim(simplerSettings),
+        fewerSteps,
+        thenTrim(simplerActions),
+        thenTrim(redrawn(shorterGaps, fewSeeds)),
+      ),
     ),
-  ),
-  thenTruncate(redrawn(simplerSettings, fewSeeds)),
-);
+    thenTrim(redrawn(simplerSettings, fewSeeds)),
+  );
 
-/** The complete shrinking strategy. It removes parts of the run, and finally rounds the values, which are then easier to read. */
-const allPasses: RunPass = inTurn(
-  truncateAtFailure,
-  fewerSteps,
-  thenTruncate(noWork),
-  withDrawnRuns(inTurn(largeCuts, smallCuts), [smallRuns, chainedFaults, nodeSituations, lastFaults]),
-  rounderSettings,
-  rounderActionTimes,
-  roundLength,
-);
+/** Returns the complete shrinking strategy. It removes parts of the run, and finally rounds the values, which are then easier to read. */
+function allPasses(effectivePlanOf: EffectivePlanOf): RunPass {
+  const trim = inTurn(truncateAtFailure, effectiveItems(effectivePlanOf));
+  const thenTrim = (pass: RunPass): RunPass => inTurn(pass, trim);
+  const cuts = inTurn(trim, largeCuts(thenTrim), smallCuts(thenTrim));
+  return inTurn(
+    truncateAtFailure,
+    fewerSteps,
+    noWork,
+    truncateAtFailure,
+    withDrawnRuns(cuts, [smallRuns, chainedFaults, nodeSituations, lastFaults]),
+    rounderSettings,
+    rounderActionTimes,
+    roundLength,
+  );
+}
 
 /** Returns a shrinker for a failing run of a frozen scenario. */
 export function runShrinker(
   scenario: Scenario,
   seed: number | string,
   violation: Violation,
+  effectivePlanOf: EffectivePlanOf = () => undefined,
 ): Shrinker<Candidate, Violation> {
-  const passes = isObjectiveId(violation.property) ? restricted(allPasses, asksSameQuestion) : allPasses;
+  const all = allPasses(effectivePlanOf);
+  const passes = isObjectiveId(violation.property) ? restricted(all, asksSameQuestion) : all;
   return new Shrinker({ candidate: { scenario, seed }, failure: violation }, passes, keyOf);
 }
 

@@ -6,6 +6,7 @@ import { SETTINGS } from '../../input/settings/table.ts';
 import { pathOf } from '../../input/settings/values.ts';
 import { tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
+import { withoutBalancer } from './less-work.ts';
 import { keysAt, settingAt, withSetting } from '../../input/settings/paths.ts';
 import type { SettingPath } from '../../input/settings/paths.ts';
 
@@ -79,7 +80,7 @@ export const farFewerSettings: RunPass = farFewerItems<Candidate, Violation, str
  * saves.
  */
 export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
-  yield* withoutBalancer(scenario);
+  if (scenario.balancer !== undefined) yield withoutBalancer(scenario);
   const { regions, distances: _distances, ...uniform } = scenario.network ?? {};
   if (regions !== undefined) yield { ...scenario, network: uniform };
   const sections = SECTIONS.filter((path) => settingAt(scenario, path) !== undefined);
@@ -90,12 +91,6 @@ export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { s
     yield withSetting(scenario, ['network', 'order'], 'fifo');
   }
 });
-
-/** Yields the scenario without its balancer, so that clients contact the members directly. */
-function* withoutBalancer(scenario: Scenario): Generator<Scenario> {
-  const { balancer, ...rest } = scenario;
-  if (balancer !== undefined) yield withSetting(rest, ['workload', 'through'], undefined);
-}
 
 function* constant(scenario: Scenario, path: SettingPath): Generator<Scenario> {
   const range = settingAt(scenario, path) as Range | undefined;

@@ -7,7 +7,7 @@ import { memberName } from '../../nodes/raft-cluster/system.ts';
 import { faultsOf } from './candidate.ts';
 import type { FailingRun, RunSource } from './candidate.ts';
 import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
-import { withoutWorkload } from './less-work.ts';
+import { withoutTraffic } from './less-work.ts';
 import { withSetting } from '../../input/settings/paths.ts';
 
 /** A small run has at most this many faults. */
@@ -49,7 +49,7 @@ function drawRun(
     faults: actions,
     requests,
   };
-  return onFewNodes(stream.chance(0.3) ? withoutWorkload(moved) : moved, failure, stream);
+  return onFewNodes(stream.chance(0.3) ? withoutTraffic(moved) : moved, failure, stream);
 }
 
 /**

@@ -4,6 +4,7 @@ import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { ClientTerms } from '../../checks/service/client-waits.ts';
 import type { Variation } from '../../debugging/explain/variation.ts';
 import type { Failing } from '../../debugging/shrink/shrink-search.ts';
+import type { EffectivePlanOf } from '../../debugging/shrink/effective-plan.ts';
 import type { Shrinker } from '../../debugging/shrink/shrinker.ts';
 import type { FailureRate, TraceHeader } from '../../runs/trace/trace-format.ts';
 import type { System } from '../../world/spec/system.ts';
@@ -162,7 +163,9 @@ export interface InputReduction<I extends SystemInput, C> {
   withSizeOf?(candidate: C, other: I): C | null;
   /** Whether a violation is of the same kind as the original one. */
   isSame(violation: Violation): boolean;
-  search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
+  search(failing: Failing<C, Violation>, effectivePlanOf?: EffectivePlanOf): Shrinker<C, Violation>;
+  /** Whether `search` needs the effective plans of failing runs. Default: they are not recorded. */
+  readonly readsEffectivePlans?: boolean;
   /**
    * Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. `nearby` is
    * for its key `shrunkWith`.
