@@ -69,8 +69,8 @@ export function findingLines(
   const [, ...otherCauses] = new Set([finding, ...others].flatMap(causeIdsOf));
   const requests = [
     ...(first === undefined ? [] : [['A', requestText(first)]]),
-    ...(isPair
-      ? [['B', second === undefined || first === undefined ? 'the same request' : otherText(second, first)]]
+    ...(isPair && first !== undefined
+      ? [['B', second === undefined ? 'the same request' : otherText(second, first)]]
       : []),
   ];
   const files =

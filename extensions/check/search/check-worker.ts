@@ -4,7 +4,7 @@ import type { SimulatedLab } from '../experiments/lab/simulated/simulated-lab.ts
 import { isService, serverNodes } from '../experiments/lab/simulated/lab-system.ts';
 import { WarmWorld } from '../experiments/lab/simulated/warm-world.ts';
 import { runProbe } from '../experiments/probes/run-probe.ts';
-import { backgroundTables, survey } from '../experiments/probes/survey.ts';
+import { survey, watchIdle } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
 import { MINUTE, isSettling } from '../../../sim/index.ts';
@@ -143,14 +143,16 @@ export class CheckWorker {
         for (const request of task.requests ?? []) await recorder.send(request);
         if (task.requests === null)
           await recorder.run((flow as Flow | undefined) ?? flowOfRequests(system.requests ?? {}));
-        return { steps: recorder.steps, endsAt: Math.ceil(lab.scheduler.program.kernel.milliseconds) };
+        const endsAt = Math.ceil(lab.wallTime);
+        await recorder.watchAftermath();
+        return { steps: recorder.steps, endsAt };
       }
       case 'background': {
         const opaque = serverNodes(this.loaded.system).filter(
           (node) => !isService(node) && lab.stores.get(node.name) === undefined,
         );
         return {
-          tables: await backgroundTables(lab, task.state),
+          ...(await watchIdle(lab, task.state)),
           uncompared: [...lab.stores.uncompared, ...opaque.map(({ name }) => `node ${name}`)],
           // Proxies and Sentinels hold no data.
           unreadDatabases: opaque

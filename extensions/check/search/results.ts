@@ -38,7 +38,8 @@ export type ReportedResults = Pick<
 
 /** Converts a candidate into the form that reports use. */
 export function reported({ finding, probe }: Candidate): ReportedFinding {
-  return { ...finding, subjects: probe.subjects.filter((each): each is Subject => each !== undefined) };
+  const subjects = probe.subjects.filter((each): each is Subject => each !== undefined);
+  return { ...finding, subjects: finding.isIdle === true ? [] : subjects };
 }
 
 /** Groups candidates by the id that reports show, the worst first. */

@@ -1,11 +1,13 @@
 import { formatStatus, isMeantToChange, isSuccess } from '../experiments/flow/step.ts';
-import type { Step } from '../experiments/flow/step.ts';
+import type { Snapshot, Step } from '../experiments/flow/step.ts';
+import type { Probe, Subject } from '../experiments/probes/probe.ts';
 import {
   PER_VARIANT,
   PRIORITY,
   withRoutes,
   kindsOf,
   neverSuccessful,
+  planAlone,
   planFailures,
   planProbes,
 } from '../experiments/plan/plan-probes.ts';
@@ -133,13 +135,14 @@ export class Search {
   }
 
   /** A failure ends the check only if the worker has never started the service, so that `startMs` is 0. */
-  private async findBackground({ before }: Step): Promise<void> {
-    await this.dispatcher.runEach('background', [before], {
+  private async findBackground(first: RoutedStep): Promise<void> {
+    await this.dispatcher.runEach('background', [first.before], {
       isRequired: true,
       given: (state) => ({ state }),
       take: (_state, response) => {
         if (response.startMs === 0) expectDone(response);
         this.background = response.done?.result ?? this.background;
+        if (this.background.hasFailure === true) this.suspect(first, first.before);
       },
     });
   }
@@ -175,7 +178,9 @@ export class Search {
     await this.dispatcher.runEach('survey', [...refused.values()].flat(), {
       isRequired: true,
       given: ({ request, before, status }) => ({ step: { request, before, status }, ignore: [] }),
-      take: ({ route, status }, { done }) => {
+      take: (step, { done }) => {
+        const { route, status } = step;
+        if (done?.result.hasFailure === true) this.suspect(step, step.before);
         if (done?.result.refusal?.status === status) limits.addRefusal(route, done.result.refusal);
       },
     });
@@ -210,6 +215,7 @@ export class Search {
           if (reason !== undefined && !reasons.has(kind)) reasons.set(kind, reason);
           if (done === null) return;
           const survey = done.result;
+          if (survey.hasFailure === true) this.suspect(step, step.before);
           this.results.addReads(survey.reads);
           const isChange = survey.changed.some((table) => !this.background.tables.includes(table));
           const uncompared = this.background.tables.filter((table) =>
@@ -239,6 +245,14 @@ export class Search {
     this.addToQueue(fresh.filter(isOwn));
   }
 
+  /** Plans a probe for a request around which this shard has seen a failure. No other shard may know of it. */
+  private suspect(subject: Subject, state: Snapshot): void {
+    const planned = planAlone(subject, state);
+    if (this.plannedKeys.has(planned.key)) return;
+    this.plannedKeys.add(planned.key);
+    this.addToQueue([planned]);
+  }
+
   private addToQueue(probes: readonly PlannedProbe[]): void {
     for (const planned of probes) this.results.plan(planned);
     this.queue = [...this.queue, ...probes].sort((a, b) => b.priority - a.priority);
@@ -250,6 +264,7 @@ export class Search {
       const round = this.queue.slice(0, ROUND_SIZE).filter(({ priority }) => priority >= minPriority);
       if (round.length === 0) return;
       const following = new Map<PlannedProbe, readonly PlannedProbe[]>();
+      const suspected = new Map<Probe, readonly Subject[] | undefined>();
       this.queue = this.queue.slice(round.length);
       await this.dispatcher.runEach('probe', round, {
         given: ({ probe }) => ({ probe, known: this.results.known, accepted: this.settings.accepted.accept }),
@@ -257,9 +272,12 @@ export class Search {
           const { done, failure, findings } = response;
           const end = failure === null ? (done?.result ?? null) : { skipped: failure.message };
           this.results.record(planned, end, findings);
+          suspected.set(planned.probe, done?.result.suspected);
           following.set(planned, this.followUpsOf(planned, response));
         },
       });
+      for (const { probe } of round)
+        for (const subject of suspected.get(probe) ?? []) this.suspect(subject, probe.state);
       this.enqueue(round.flatMap((planned) => following.get(planned) ?? []));
     }
   }

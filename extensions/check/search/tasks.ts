@@ -1,6 +1,6 @@
 import type { Snapshot, Step } from '../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../experiments/probes/probe.ts';
-import type { Survey } from '../experiments/probes/survey.ts';
+import type { IdleBehaviour, Survey } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
 import type { RunFiles } from '../../../reports/index.ts';
@@ -20,8 +20,7 @@ export interface Tasks {
   /** Finds the tables that change without requests, and names what holds data and cannot be compared. */
   readonly background: {
     readonly given: { readonly state: Snapshot };
-    readonly result: {
-      readonly tables: readonly string[];
+    readonly result: IdleBehaviour & {
       readonly uncompared: readonly string[];
       /** The database nodes that cannot be read, because they replicate. */
       readonly unreadDatabases: readonly string[];

@@ -6,8 +6,8 @@ import { setCookieHeaders } from '../lab/simulated/http-client.ts';
 import type { WholeResponse } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
 import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
-import { Experiment, locationOf } from '../lab/experiment.ts';
-import { MAX_DELAYED_WORK } from '../probes/survey.ts';
+import { Experiment, isFailure, locationOf } from '../lab/experiment.ts';
+import { IDLE_TIME, MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
 import { cookiesSetBy } from './logins.ts';
 import { changedBetween, statusOf } from './step.ts';
@@ -57,19 +57,29 @@ export class FlowRecorder {
     });
   }
 
+  /** Leaves the service idle after the last request, and records a failure in that time with that request. */
+  async watchAftermath(): Promise<void> {
+    const { lab, steps } = this;
+    const known = lab.violations.length;
+    await lab.idle(IDLE_TIME);
+    const last = steps.at(-1);
+    if (last !== undefined && isFailure({ crash: lab.takeCrash(), violations: lab.violations.slice(known) }))
+      steps.splice(-1, 1, { ...last, hasFailure: true });
+  }
+
   private async step(request: StepRequest): Promise<WholeResponse> {
     const before = await this.lab.read();
     const experiment = new Experiment(this.lab, before, { silence: 0, aftermath: MAX_DELAYED_WORK });
     let response: WholeResponse = { status: 0, headers: [], body: '' };
     experiment.send('A', request, 1, (whole) => (response = whole));
-    const { calls, crash, violations } = await experiment.outcome();
-    const hasFailure = crash !== null || violations.some(({ doubt }) => doubt !== 'before');
+    const outcome = await experiment.outcome();
+    const hasFailure = isFailure(outcome);
     this.steps.push({
       request,
       before,
       status: statusOf(response.status, response.body, locationOf(response)),
       changed: changedBetween(before, experiment.state),
-      reads: [...new Set(calls.flatMap(({ reads }) => reads))],
+      reads: [...new Set(outcome.calls.flatMap(({ reads }) => reads))],
       cookies: cookiesSetBy(setCookieHeaders(response)),
       ...(hasFailure && { hasFailure }),
     });

@@ -13,6 +13,8 @@ export interface StepRequest {
   readonly body: string;
   /** Whether the request is a webhook that a mock has sent. */
   readonly isWebhook?: true;
+  /** Whether the check has made it up, to see how the service refuses it. */
+  readonly isInvented?: true;
   /** The request that opens this request's session, if the service keeps sessions in memory. */
   readonly login?: StepRequest | undefined;
 }

@@ -4,7 +4,7 @@ import type { ActorName } from './actor.ts';
  * Why a violation may be no fault of the service:
  *
  * - `before`: the data violated the property before the first request.
- * - `history`: the property depends on what has happened before the experiment, or on a run without its fault.
+ * - `history`: the property depends on requests that the experiment lacks, or on a run without its fault.
  * - `error`: the property's own code has thrown.
  */
 export type ViolationDoubt = 'before' | 'history' | 'error';

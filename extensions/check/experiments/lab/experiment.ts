@@ -35,6 +35,11 @@ export interface Outcome {
   readonly wasRestarted: boolean;
 }
 
+/** Whether the service has crashed in an experiment, or has violated a property that held at its start. */
+export function isFailure({ crash, violations }: Pick<Outcome, 'crash' | 'violations'>): boolean {
+  return crash !== null || violations.some(({ doubt }) => doubt !== 'before');
+}
+
 /** One experiment: requests that are sent from a known state. */
 export class Experiment {
   /** The snapshot that the last call of {@link outcome} took. */

@@ -121,6 +121,8 @@ export interface Lab {
   restart(): Promise<void>;
   /** Restores a snapshot, and starts the service on it with an empty memory. A lab in place cannot. */
   restartOn?(state: Snapshot): Promise<void>;
+  /** Lets the current experiment continue without requests. A lab in place cannot afford that. */
+  idle?(time: Micros): Promise<void>;
   /** Runs an attempt that is known to succeed in a state, and runs it again after a restart if it fails and a restart may help. */
   retryAfterRestart<T>(
     state: Snapshot,

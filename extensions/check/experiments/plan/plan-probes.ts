@@ -1,5 +1,6 @@
+import { digestOfText } from '../../../../sim/primitives/values/rolling-hash.ts';
 import { isIdempotent, isSuccess } from '../flow/step.ts';
-import type { Step, StepRequest } from '../flow/step.ts';
+import type { Snapshot, Step, StepRequest } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
@@ -112,17 +113,27 @@ export function planFailures(steps: readonly RoutedStep[]): readonly PlannedProb
   const failed = steps.filter(({ hasFailure }) => hasFailure === true);
   return [...Map.groupBy(failed, ({ route }) => route).values()]
     .flatMap((all) => all.slice(0, MAX_FAILURES))
-    .map(({ route, declaredRoute, request, before, index }) => ({
-      key: `alone ${index}`,
-      priority: PRIORITY.knownFailure,
-      probe: {
-        kind: 'alone',
-        subjects: [{ route, declaredRoute, request }],
-        timing: { silence: 0, aftermath: MAX_DELAYED_WORK },
-        ignore: [],
-        state: before,
-      },
-    }));
+    .map((step) => planAlone(step, step.before, true));
+}
+
+/** Plans the probe for a request around which the service has crashed, or has violated a property. */
+export function planAlone(
+  { route, declaredRoute, request }: Subject,
+  state: Snapshot,
+  hasFailedInFlow = false,
+): PlannedProbe {
+  return {
+    key: `alone ${digestOfText(JSON.stringify([request, state]))}`,
+    priority: PRIORITY.knownFailure,
+    probe: {
+      kind: 'alone',
+      subjects: [{ route, declaredRoute, request }],
+      timing: { silence: 0, aftermath: MAX_DELAYED_WORK },
+      ignore: [],
+      ...(hasFailedInFlow && { hasFailedInFlow }),
+      state,
+    },
+  };
 }
 
 /**

@@ -2,7 +2,7 @@ import { NOT_FOUND, TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/s
 import type { StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
-import { Experiment } from '../lab/experiment.ts';
+import { Experiment, isFailure } from '../lab/experiment.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { invalidVariants, withoutRoute } from '../plan/variants.ts';
 import { withDeclaredRoutes } from '../verdict/aliases.ts';
@@ -60,6 +60,9 @@ export class ProbeRun {
   /** The part of `ignored` that a middleware has written differently in two runs of the same requests. */
   readonly noise: string[] = [];
   readonly tableRoles: TableRoles;
+  readonly suspects = new Suspects();
+  /** The invented requests during which the service has crashed, or has violated a property. */
+  readonly failedVariants: Subject[] = [];
   private readonly listener: ProbeListener;
   private hasLearnedRoles = false;
   /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
@@ -68,7 +71,6 @@ export class ProbeRun {
   private mayWriteTimestamps = false;
   /** The requests and the state of the probe as text, once that is needed. */
   private inputs: string | undefined;
-  private readonly suspects = new Suspects();
   /** Whether the listener wants no further finding. */
   private isStopped = false;
   private readonly generated = new GeneratedValues();
@@ -249,11 +251,15 @@ export class ProbeRun {
         hasRepeatKey(subject.request),
       );
       for (const request of invalidVariants(subject)) {
-        const outcome = await this.sendVariant(`an invalid ${subject.route}`, request);
+        const outcome = await this.sendVariant(`an invalid ${subject.route}`, subject, request);
         const { A: status = 0 } = outcome.statuses;
         if (status >= 400 && status < 500) this.tableRoles.observeRefusal(this.effects(outcome));
       }
-      const unrouted = await this.sendVariant('a path without a route', withoutRoute(subject.request));
+      const unrouted = await this.sendVariant(
+        'a path without a route',
+        subject,
+        withoutRoute(subject.request),
+      );
       this.tableRoles.observeUnrouted(
         this.effects(once),
         unrouted.statuses.A === NOT_FOUND ? this.effects(unrouted) : new Map(),
@@ -359,7 +365,7 @@ export class ProbeRun {
   async isUnrouted(name: ActorName, { statuses, bodies }: Outcome): Promise<boolean> {
     const { request } = this.subject(name);
     const variant = withoutRoute(request);
-    const unrouted = await this.sendVariant('a path without a route', variant);
+    const unrouted = await this.sendVariant('a path without a route', this.subject(name), variant);
     // Frameworks quote the path, and some add a timestamp or an id.
     const wordsOf = (body: string | undefined, { path }: StepRequest): string =>
       (body ?? '').replaceAll(path.replace(/\?.*/s, ''), '').replace(/[\da-f-]*\d[\da-f-]*/gi, '');
@@ -369,10 +375,13 @@ export class ProbeRun {
     );
   }
 
-  private async sendVariant(title: string, request: StepRequest): Promise<Outcome> {
+  private async sendVariant(title: string, original: Subject, variant: StepRequest): Promise<Outcome> {
+    const request: StepRequest = { ...variant, isInvented: true };
     const experiment = await this.begin(title);
     experiment.send('A', request);
-    return experiment.outcome();
+    const outcome = await experiment.outcome();
+    if (isFailure(outcome)) this.failedVariants.push({ ...original, request });
+    return outcome;
   }
 
   private suspectedTimestamps(earlier: Outcome, later: Outcome): readonly string[] {

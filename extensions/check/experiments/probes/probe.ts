@@ -24,8 +24,8 @@ export function routeNameOf({ route, declaredRoute }: Pick<Subject, 'route' | 'd
  */
 export interface Probe {
   /**
-   * `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. `alone` only sends one that
-   * has crashed the service in a flow, or has violated a property.
+   * `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. `alone` only sends one
+   * around which the service has crashed, or has violated a property.
    */
   readonly kind: 'race' | 'break' | 'kill' | 'alone';
   /** The requests. With only one, a race sends that request twice. */
@@ -49,6 +49,8 @@ export interface Probe {
   readonly first?: Trigger;
   /** Whether the requests of a race are interleaved only if the first changes what the second reads. */
   readonly needsCompetition?: true;
+  /** For `alone`: the failure was seen on data that were never restored, so it is real even if it does not appear again. */
+  readonly hasFailedInFlow?: true;
   readonly state: Snapshot;
 }
 
@@ -88,6 +90,8 @@ export interface ProbeEnd {
     readonly isWrite: boolean;
     readonly isUnbreakable: boolean;
   }[];
+  /** The requests that need a probe `alone`, because they may have caused a crash or a violation. */
+  readonly suspected?: readonly Subject[];
   /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service serialized the two requests in its own memory, which two instances could not do. */

@@ -1,4 +1,5 @@
 import type { Lab } from '../lab/lab.ts';
+import { probeAlone } from './alone.ts';
 import { probeInterruption } from './interruption.ts';
 import { ProbeRun, RateLimited } from './probe-run.ts';
 import type { Probe, ProbeEnd, ProbeListener } from './probe.ts';
@@ -11,8 +12,13 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
     if (probe.kind === 'alone') return await probeAlone(run);
     const end = await (probe.kind === 'race' ? probeRace(run) : probeInterruption(run));
     await run.reportFailures();
+    const suspected = [
+      ...run.failedVariants,
+      ...(run.suspects.hasVanished ? [run.subject('A'), run.subject('B')] : []),
+    ];
     return {
       ...end,
+      ...(suspected.length > 0 && { suspected }),
       ...(run.wasLimited && { gap: 'a rate limit refuses some experiments (429)' }),
       ...(run.unexplainedChange !== null && {
         skipped: `it changes ${run.unexplainedChange}, but none of its calls was seen to write`,
@@ -24,12 +30,4 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
     if (!(error instanceof RateLimited)) throw error;
     return { skipped: 'a rate limit refuses the experiments (429)' };
   }
-}
-
-/** The flow's data were never restored, so a failure that does not appear again is still a real one. */
-async function probeAlone(run: ProbeRun): Promise<ProbeEnd> {
-  await run.sequence('A');
-  return (await run.reportFailures())
-    ? { skipped: null, isInapplicable: true }
-    : { skipped: 'it crashes the service or violates a property, but only after the requests before it' };
 }

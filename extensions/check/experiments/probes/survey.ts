@@ -2,7 +2,8 @@ import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import { TOO_MANY_REQUESTS } from '../flow/step.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
 import type { Lab } from '../lab/lab.ts';
-import { Experiment } from '../lab/experiment.ts';
+import { Experiment, isFailure } from '../lab/experiment.ts';
+import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
 import type { Timing } from '../lab/experiment.ts';
 import { isIgnored } from '../verdict/effects.ts';
 import { footprintOf, isCommit } from './footprint.ts';
@@ -16,6 +17,8 @@ export interface Survey extends Footprint {
   /** The start of the response's body. */
   readonly body: string;
   readonly crash: string | null;
+  /** Set if it has crashed the service, or has violated a property of the system. */
+  readonly hasFailure?: true;
   /** The status of the request's repeated login, if that login opened no session. */
   readonly failedLogin: number | null;
   readonly changesData: boolean;
@@ -36,7 +39,7 @@ const MARGIN = 30 * MILLISECOND;
 export const MAX_DELAYED_WORK = 2 * SECOND;
 const MAX_BODY_LENGTH = 120;
 /** How long the service is watched without requests. Most periodic jobs run at least once in this time. */
-const IDLE_TIME = 31 * SECOND;
+export const IDLE_TIME = 31 * SECOND;
 
 /** Replays one request on the data that it was recorded with, and describes what it does. */
 export function survey(
@@ -87,6 +90,7 @@ async function replay(
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
     crash: outcome.crash?.error ?? null,
+    ...(isFailure(outcome) && { hasFailure: true }),
     failedLogin,
     changesData: changes.length > 0,
     changed: changes.map(({ table }) => table),
@@ -102,14 +106,26 @@ async function replay(
   };
 }
 
-/** Finds the tables that the service keeps changing while it gets no requests. */
-export async function backgroundTables(lab: Lab, state: Snapshot): Promise<readonly string[]> {
+/** What a service does while it gets no requests. */
+export interface IdleBehaviour {
+  /** The tables that it keeps changing. */
+  readonly tables: readonly string[];
+  /** Set if it has crashed, or has violated a property of the system. */
+  readonly hasFailure?: true;
+}
+
+/** Watches the service on some data, without requests. */
+export async function watchIdle(lab: SimulatedLab, state: Snapshot): Promise<IdleBehaviour> {
   let before = await lab.restore(state);
+  lab.watchProperties(before);
   const changedWhileIdle = async (): Promise<readonly string[]> => {
-    await lab.sleep(IDLE_TIME);
+    await lab.idle(IDLE_TIME);
     const [earlier, later] = [before, (before = await lab.read())];
     return lab.changes(earlier, later).map(({ table }) => table);
   };
   const first = await changedWhileIdle();
-  return first.length === 0 ? [] : (await changedWhileIdle()).filter((table) => first.includes(table));
+  const tables =
+    first.length === 0 ? [] : (await changedWhileIdle()).filter((table) => first.includes(table));
+  const hasFailure = isFailure({ crash: lab.takeCrash(), violations: lab.violations });
+  return { tables, ...(hasFailure && { hasFailure }) };
 }

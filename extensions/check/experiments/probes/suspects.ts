@@ -16,6 +16,8 @@ interface Suspect {
  * data under a service that remembers them can cause either, so only a repetition after a restart counts.
  */
 export class Suspects {
+  /** Whether a failure has not appeared again. It may have been the late effect of an earlier experiment. */
+  hasVanished = false;
   private readonly all = new Map<string, Suspect>();
   /** The experiments whose violations another finding covers. */
   private readonly covered = new Set<string>();
@@ -53,11 +55,13 @@ export class Suspects {
       await lab.restartOn(probe.state);
       lab.findSources(wantsSources);
       const outcome = await suspect.repeat().finally(() => lab.findSources(false));
+      this.hasVanished ||= outcome.crash === null && outcome.violations.length === 0;
       for (const finding of findingsOf(suspect.plan, outcome)) {
         if (!settled.has(keyOf(finding)) && !run.report(finding)) return true;
         settled.add(keyOf(finding));
       }
     }
+    this.all.clear();
     return settled.size > 0;
   }
 }

@@ -5,7 +5,8 @@ import type { CheckFinding, FindingKind } from './finding.ts';
 
 /** Gives a finding the names that the framework's router has for its routes. Its id stays as it is. */
 export function withDeclaredRoutes(finding: CheckFinding, { A, B }: Evidence['subjects']): CheckFinding {
-  const { id, kind } = finding;
+  const { id, kind, isIdle } = finding;
+  if (isIdle === true) return finding;
   const title = (finding.title === A.route ? [A] : [A, B]).map(routeNameOf).join(' and ');
   const named = [A, B].find(({ route }) => `${id} (`.startsWith(`${kind} ${route} (`));
   const alias = named === undefined ? id : id.replace(named.route, () => routeNameOf(named));

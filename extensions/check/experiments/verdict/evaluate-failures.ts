@@ -11,9 +11,11 @@ import { HARM } from './harm.ts';
 /** What an experiment does: it sends requests in sequence, or has an interleaving or a fault. */
 export type ExperimentPlan = { readonly sequence: readonly ActorName[] } | Trigger;
 
+const WITHOUT_REQUESTS = 'without requests';
+
 const DOUBTS: Readonly<Record<ViolationDoubt, string>> = {
   before: 'the data violates the property before any request, so that experiments cannot check it',
-  history: 'the property is violated, but may rely on earlier requests, or on a run without faults',
+  history: 'the property is violated, but may rely on other requests, or on a run without faults',
   error: 'the code of the property throws in an experiment',
 };
 
@@ -24,6 +26,9 @@ export function evaluateFailures(
   outcome: Outcome,
 ): readonly CheckFinding[] {
   const isAlone = 'sequence' in plan && plan.sequence.join() === 'A';
+  const isIdle = 'sequence' in plan && plan.sequence.length === 0;
+  const routes =
+    isAlone || 'fault' in plan ? subjects.A.route : `${subjects.A.route} and ${subjects.B.route}`;
   const seen = (state: string): CheckFinding['seen'] => [
     {
       label: labelOf(plan, instances, outcome),
@@ -32,16 +37,17 @@ export function evaluateFailures(
     },
   ];
   const common = {
-    title: isAlone || 'fault' in plan ? subjects.A.route : `${subjects.A.route} and ${subjects.B.route}`,
+    title: isIdle ? WITHOUT_REQUESTS : routes,
     calls: selectReportedCalls(outcome.calls, () => true),
     trigger: 'sequence' in plan ? null : plan,
     ...(isAlone && { isAlone }),
+    ...(isIdle && { isIdle }),
   };
   const violated = ({ property, sentence, seen: state, after, doubt }: DeclaredViolation): CheckFinding => {
     const { route } = subjects['schedule' in plan ? plan.schedule.first : after];
     return {
       ...common,
-      id: `violation ${doubt === 'before' ? 'before the requests' : route} (${property})`,
+      id: `violation ${doubt === 'before' ? 'before the requests' : isIdle ? WITHOUT_REQUESTS : route} (${property})`,
       kind: 'violation',
       property,
       defect: defectOf('violation'),
@@ -73,5 +79,6 @@ function labelOf(plan: ExperimentPlan, instances: number, { statuses }: Outcome)
   if ('schedule' in plan) return raceLabel(instances);
   if ('fault' in plan)
     return `${interruptionLabel(plan.fault, plan.times ?? 1)}${statuses.B === undefined ? '' : ', then retried'}`;
+  if (plan.sequence.length === 0) return 'while idle';
   return plan.sequence.length === 1 ? `only ${plan.sequence.join()}` : plan.sequence.join(', then ');
 }

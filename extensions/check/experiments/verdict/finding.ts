@@ -93,6 +93,8 @@ export interface CheckFinding {
   readonly trigger: Trigger | null;
   /** Set if the first request produces it on its own. */
   readonly isAlone?: true;
+  /** Set if it needs no request. */
+  readonly isIdle?: true;
   /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
   /** The finding is minor if one of these tables is a mere log, which other probes may show. */

@@ -34,13 +34,15 @@ export function hasMemory(family: Family, ofDatabases: readonly Family[]): boole
   return !SELF_CONTAINED.includes(family.name) && ofDatabases.every(({ name }) => name !== family.name);
 }
 
-/** Whether an invariant reads `world.responses` in the current state. */
-export function readsResponses(family: Family, view: WorldView<ProcessTypes>): boolean {
+/** Whether an invariant reads a field of its `world` in the current state. */
+export function reads(family: Family, field: 'responses' | 'now', view: WorldView<ProcessTypes>): boolean {
   if (!isInvariant(family)) return false;
   const { holds, remember, initial } = family.invariant;
   let hasRead = false;
+  const values = { responses: [], now: view.now };
   const world = Object.create(stateViewOf(view), {
-    responses: { get: () => ((hasRead = true), []) },
+    responses: { value: values.responses },
+    [field]: { get: () => ((hasRead = true), values[field]) },
   }) as Parameters<typeof holds>[0];
   try {
     holds(world, remember?.(world, initial) ?? initial);

@@ -19,7 +19,7 @@ import type { StepRequest } from '../../flow/step.ts';
 import type { Actor } from '../actor.ts';
 import type { DeclaredViolation, ViolationDoubt } from '../declared-violation.ts';
 import type { WholeResponse } from '../lab.ts';
-import { hasMemory, isCheckable, readsResponses } from './checkable-properties.ts';
+import { hasMemory, isCheckable, reads } from './checkable-properties.ts';
 import { experimentView } from './experiment-view.ts';
 import { plannedFormOf, plannedResponse } from './planned-requests.ts';
 
@@ -45,6 +45,8 @@ interface Watch {
   hasBaseline: boolean;
   /** Whether it has a request that the system does not list. Invariants say nothing about the response to that. */
   hasUnplanned: boolean;
+  /** Whether it waits without requests. An invariant that reads the time may count on those of a run. */
+  isIdle: boolean;
 }
 
 /**
@@ -114,7 +116,13 @@ export class DeclaredProperties {
       violations: [],
       hasBaseline: false,
       hasUnplanned: false,
+      isIdle: false,
     };
+  }
+
+  /** Notes that the experiment sends no further request. */
+  beginIdling(): void {
+    if (this.watch !== null) this.watch.isIdle = true;
   }
 
   /** Ends the experiment, if there is one. */
@@ -184,9 +192,10 @@ export class DeclaredProperties {
     const { sentence = family.properties.find(({ id }) => id === property)?.sentence ?? property } = found;
     const { view, actors, violations, hasBaseline, isFromStart } = watch;
     watch.checkers.delete(family);
-    const needsResponses = readsResponses(family, view);
+    const needsResponses = reads(family, 'responses', view);
     // Such an invariant is about other requests than those of this experiment.
     if (needsResponses && (watch.hasUnplanned || !hasBaseline)) return;
+    const lacksRequests = watch.isIdle && reads(family, 'now', view);
     const ofDatabases = (this.base.programs ?? []).flatMap(({ invariants = [] }) => invariants);
     const lacksPast = !isFromStart && (needsResponses || hasMemory(family, ofDatabases));
     const mayAssumeNoFault = needsResponses && actors.some(({ fault }) => fault !== null);
@@ -195,7 +204,7 @@ export class DeclaredProperties {
         ? 'error'
         : !hasBaseline
           ? 'before'
-          : lacksPast || mayAssumeNoFault
+          : lacksPast || lacksRequests || mayAssumeNoFault
             ? 'history'
             : null;
     if (violations.every((each) => each.property !== property))

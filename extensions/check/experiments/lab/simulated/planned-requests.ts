@@ -17,6 +17,7 @@ export function plannedFormOf(
   request: StepRequest,
   requests: Readonly<Record<string, readonly unknown[]>>,
 ): PlannedRequest | undefined {
+  if (request.isInvented === true) return undefined;
   return Object.entries(requests)
     .flatMap(([node, list]) => list.filter(isFetch).map((body) => ({ node, body })))
     .find(({ body }) => isInstanceOf(request, body));

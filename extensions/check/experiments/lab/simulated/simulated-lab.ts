@@ -135,6 +135,11 @@ export class SimulatedLab implements Lab {
     return this.scheduler.sleep(time);
   }
 
+  idle(time: Micros): Promise<void> {
+    this.declared.beginIdling();
+    return this.sleep(time);
+  }
+
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
     return this.scheduler.waitUntil(isMet, timeout);
   }
@@ -149,8 +154,13 @@ export class SimulatedLab implements Lab {
     return this.sleep(REPEAT_DELAY);
   }
 
-  beginExperiment(base: Snapshot): void {
+  /** Gives the system's properties new monitors. `base` is a snapshot of the current data. */
+  watchProperties(base: Snapshot): void {
     if (!this.declared.isEmpty) this.declared.begin(this.stores.isInitial(base));
+  }
+
+  beginExperiment(base: Snapshot): void {
+    this.watchProperties(base);
     this.traffic.clear();
     this.webhooks.length = 0;
     this.experiments += 1;
