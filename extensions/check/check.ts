@@ -17,6 +17,7 @@ import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from './experiments/lab/simulated/lab-system.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
 import type { InPlaceOptions } from './in-place/check-in-place.ts';
+import { leftOutProperties } from './left-out-properties.ts';
 import type { Variables } from './project/env-file.ts';
 import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
@@ -174,8 +175,10 @@ async function searched(
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
+    const leftOut = leftOutProperties(dispatcher.coverage, accepted, acceptFileOf(loaded.path));
     const omissions = [
       ...dispatcher.omissions,
+      ...leftOut.omissions,
       ...search.background.unreadDatabases.map(
         (name) => `the data of ${name} is not compared: check a system in which it has no replicas`,
       ),
@@ -192,7 +195,7 @@ async function searched(
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],
       missingHosts: dispatcher.missingHosts,
-      notes: omissions,
+      notes: [...omissions, ...leftOut.notes],
       omissions,
       experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },

@@ -1,5 +1,6 @@
 import { FlowRecorder, flowOfRequests } from '../experiments/flow/run-flow.ts';
 import { LabError } from '../experiments/lab/lab-error.ts';
+import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { SimulatedLab } from '../experiments/lab/simulated/simulated-lab.ts';
 import { isService, serverNodes } from '../experiments/lab/simulated/lab-system.ts';
 import { WarmWorld } from '../experiments/lab/simulated/warm-world.ts';
@@ -36,11 +37,12 @@ export class CheckWorker {
    * The real duration of the last successful start of the service, or 0 if there was none. It is never reset.
    */
   private startMs = 0;
-  /** This count, `findings`, `missingHosts` and `omissions` cover the current task, and are also returned if it is abandoned. */
+  /** This count and the lists below cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
   private missingHosts: readonly MissingHost[] = [];
   private omissions: readonly string[] = [];
+  private coverage: readonly PropertyCoverage[] = [];
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -61,10 +63,11 @@ export class CheckWorker {
     this.findings = [];
     this.missingHosts = [];
     this.omissions = [];
+    this.coverage = [];
     const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
-      const { findings, missingHosts, omissions, experiments, startMs } = this;
-      return { done, failure, findings, missingHosts, omissions, experiments, startMs };
+      const { findings, missingHosts, omissions, coverage, experiments, startMs } = this;
+      return { done, failure, findings, missingHosts, omissions, coverage, experiments, startMs };
     };
     try {
       if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
@@ -132,6 +135,7 @@ export class CheckWorker {
       this.experiments += used.lab?.experiments ?? 0;
       this.missingHosts = [...(used.lab?.tap.missingHosts.values() ?? [])];
       this.omissions = used.lab?.omissions ?? [];
+      this.coverage = used.lab?.declared.coverage ?? [];
     }
   }
 

@@ -1,3 +1,5 @@
+import { addCoverage } from '../experiments/lab/property-coverage.ts';
+import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Progress } from '../../../runner/host/progress.ts';
@@ -36,6 +38,7 @@ export class Dispatcher {
   variables: Readonly<Record<string, string>> = {};
   private readonly missing = new Map<string, MissingHost>();
   private readonly omitted = new Set<string>();
+  private readonly covered = new Map<string, PropertyCoverage>();
   private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
   /** The host's clock when the budget last started, in milliseconds. */
@@ -62,6 +65,11 @@ export class Dispatcher {
   /** The omissions of all tasks, sorted. */
   get omissions(): readonly string[] {
     return [...this.omitted].sort();
+  }
+
+  /** What all tasks have checked of the system's own properties, sorted by id. */
+  get coverage(): readonly PropertyCoverage[] {
+    return [...this.covered.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   }
 
   /** The reason that a report gives for the tasks that did not fit into the budget. */
@@ -162,10 +170,17 @@ export class Dispatcher {
     await Promise.all(Array.from({ length: this.settings.workers.size }, work));
   }
 
-  private count({ experiments, startMs, missingHosts = [], omissions = [] }: TaskResponse): void {
+  private count({
+    experiments,
+    startMs,
+    missingHosts = [],
+    omissions = [],
+    coverage = [],
+  }: TaskResponse): void {
     const { progress, host } = this.settings;
     for (const each of missingHosts) this.missing.set(`${each.host}:${each.port}`, each);
     for (const each of omissions) this.omitted.add(each);
+    for (const each of coverage) addCoverage(this.covered, each);
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;
     progress.update({

@@ -1,5 +1,6 @@
 import type { Snapshot, Step } from '../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../experiments/probes/probe.ts';
+import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { IdleBehaviour, Survey } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
@@ -83,6 +84,8 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly missingHosts?: readonly MissingHost[];
   /** One sentence for each thing in that simulation that leaves the check incomplete, such as a late write. */
   readonly omissions?: readonly string[];
+  /** What that simulation has checked of the system's own properties. */
+  readonly coverage?: readonly PropertyCoverage[];
   readonly experiments: number;
   /** The real time that the last start of the service took, in milliseconds. */
   readonly startMs: number;

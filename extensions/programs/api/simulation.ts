@@ -11,3 +11,4 @@ export { runToEnd } from '../runtime/settle.ts';
 export type { EndNote } from '../runtime/termination.ts';
 export { LogCollector } from '../script/logs.ts';
 export { exactStack } from '../runtime/labels/user-stack.ts';
+export { ASSERTIONS_HOLD } from '../properties/assertions.ts';

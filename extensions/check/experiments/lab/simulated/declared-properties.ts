@@ -19,7 +19,9 @@ import type { StepRequest } from '../../flow/step.ts';
 import type { Actor } from '../actor.ts';
 import type { DeclaredViolation, ViolationDoubt } from '../declared-violation.ts';
 import type { WholeResponse } from '../lab.ts';
+import type { PropertyCoverage } from '../property-coverage.ts';
 import { hasMemory, isCheckable, reads } from './checkable-properties.ts';
+import { CoverageTally } from './coverage-tally.ts';
 import { experimentView } from './experiment-view.ts';
 import { plannedFormOf, plannedResponse } from './planned-requests.ts';
 
@@ -37,6 +39,8 @@ interface Watch {
   readonly families: readonly Family[];
   /** The checker of each family that has not been violated yet. */
   readonly checkers: Map<Family, PropertyChecker<ProcessTypes>>;
+  /** The invariants that have nothing to check until one of the system's requests is sent. */
+  readonly awaitingRequest: Set<Family>;
   readonly actors: Actor[];
   /** The requests and responses since the last step. User code must not run within the step of the check's script. */
   readonly pending: ((monitor: Monitor<ProcessTypes>) => void)[];
@@ -56,6 +60,8 @@ interface Watch {
 export class DeclaredProperties {
   private readonly base: DefinedSystem;
   private readonly spec: RunSpec<ProcessTypes>;
+  private readonly ofDatabases: readonly Family[];
+  private tally: CoverageTally | null = null;
   private families: readonly Family[] = [];
   private view: View | null = null;
   /** The latest result of each database invariant. A database reports only its changes. */
@@ -66,6 +72,7 @@ export class DeclaredProperties {
   constructor(base: DefinedSystem, spec: RunSpec<ProcessTypes>) {
     this.base = base;
     this.spec = spec;
+    this.ofDatabases = (base.programs ?? []).flatMap(({ invariants = [] }) => invariants);
   }
 
   /** Whether the system has no property that experiments can check. */
@@ -78,10 +85,17 @@ export class DeclaredProperties {
     return [...(this.watch?.violations ?? [])];
   }
 
+  /** What the experiments so far have checked. */
+  get coverage(): readonly PropertyCoverage[] {
+    this.count();
+    return this.tally?.all ?? [];
+  }
+
   /** Returns the monitor through which the lab's world reports its events. */
   monitor(view: View): Monitor<ProcessTypes> {
     this.view = view;
     this.families = this.spec.families.filter((family) => isCheckable(family, view));
+    this.tally = new CoverageTally(this.base.properties, this.families, this.ofDatabases);
     if (this.isEmpty) return {};
     // The data may be meant for tests, so only the service's own assertions concern its first start.
     this.begin(
@@ -102,6 +116,7 @@ export class DeclaredProperties {
   begin(isFromStart: boolean, families = this.families): void {
     const { view, base } = this;
     if (view === null) return;
+    this.count();
     const names = stateViewOf(view).nodes;
     this.watch = {
       view: experimentView(
@@ -111,6 +126,7 @@ export class DeclaredProperties {
       isFromStart,
       families,
       checkers: new Map(),
+      awaitingRequest: new Set(),
       actors: [],
       pending: [],
       violations: [],
@@ -127,6 +143,7 @@ export class DeclaredProperties {
 
   /** Ends the experiment, if there is one. */
   end(): void {
+    this.count();
     this.watch = null;
   }
 
@@ -139,12 +156,21 @@ export class DeclaredProperties {
     watch.hasUnplanned ||= planned === undefined && request.isWebhook !== true;
     if (planned === undefined) return () => {};
     const { view, pending } = watch;
+    pending.push(() => watch.awaitingRequest.clear());
     const node = stateViewOf(view).nodes.indexOf(planned.node);
     pending.push((monitor) => monitor.onRequest?.(node, id, planned.body, PLAN, view.now));
     return (response) =>
       void pending.push((monitor) =>
         monitor.onRespond?.(node, id, plannedResponse(request, planned, response), PLAN),
       );
+  }
+
+  /** Adds the experiment in progress to the tally. */
+  private count(): void {
+    const { watch, tally } = this;
+    for (const [family, checker] of watch?.checkers ?? [])
+      if (watch?.awaitingRequest.has(family) === true) tally?.mark(family, 'needs-runs');
+      else tally?.add(family, checker);
   }
 
   private notify(event: (monitor: Monitor<ProcessTypes>) => void): void {
@@ -155,7 +181,11 @@ export class DeclaredProperties {
   }
 
   private checkBaseline(watch: Watch): void {
-    for (const family of watch.families) watch.checkers.set(family, this.checkerOf(family, watch));
+    for (const family of watch.families) {
+      watch.checkers.set(family, this.checkerOf(family, watch));
+      if (this.tally?.isChecked(family) === false && reads(family, 'responses', watch.view))
+        watch.awaitingRequest.add(family);
+    }
     this.check(watch, (monitor, family) => {
       if (isInvariant(family)) monitor.onStep?.(0, undefined, watch.view.state(0), null);
       else for (const [node, note] of this.results.values()) monitor.onNote?.(node, note);
@@ -194,10 +224,11 @@ export class DeclaredProperties {
     watch.checkers.delete(family);
     const needsResponses = reads(family, 'responses', view);
     // Such an invariant is about other requests than those of this experiment.
-    if (needsResponses && (watch.hasUnplanned || !hasBaseline)) return;
+    const isAboutOthers = needsResponses && (watch.hasUnplanned || !hasBaseline);
+    this.tally?.mark(family, isAboutOthers ? 'needs-runs' : 'checked');
+    if (isAboutOthers) return;
     const lacksRequests = watch.isIdle && reads(family, 'now', view);
-    const ofDatabases = (this.base.programs ?? []).flatMap(({ invariants = [] }) => invariants);
-    const lacksPast = !isFromStart && (needsResponses || hasMemory(family, ofDatabases));
+    const lacksPast = !isFromStart && (needsResponses || hasMemory(family, this.ofDatabases));
     const mayAssumeNoFault = needsResponses && actors.some(({ fault }) => fault !== null);
     const doubt: ViolationDoubt | null =
       hasThrown === true
