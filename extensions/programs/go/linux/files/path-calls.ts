@@ -7,7 +7,8 @@ import { Device } from '../devices.ts';
 import { ERRNO, errnoOf, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
-import { AT_FDCWD, pathAt, pathOfFolder } from './paths.ts';
+import { isNeededKernelFile } from './kernel-files.ts';
+import { AT_FDCWD, kernelFileLabel, pathAt, pathOfFolder } from './paths.ts';
 import { MAY } from '../../../os/disk/permissions.ts';
 import { resolvePath } from '../../../os/disk/resolve-path.ts';
 import { writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
@@ -42,6 +43,8 @@ export function pathCalls(process: LinuxProcess): Calls {
       // The call itself reports an error of the disk.
       errnoOf(error);
     }
+    if (isNeededKernelFile(found, running.process.pid) && !exists(found))
+      process.unsimulated(kernelFileLabel(found), ERRNO.ENOENT);
     return found;
   };
   const find = (call: string, at: string, flags = 0): Inode => files.find(call, at, lastOf(flags));
@@ -96,6 +99,8 @@ export function pathCalls(process: LinuxProcess): Calls {
       // Programs test for this folder to learn whether the process that has left a lock file is alive.
       if (memory.text(name) === `/proc/${running.process.pid}`)
         return writeSpecialStatus(process, 'folder', into);
+      // Prometheus's client tests for it, and then collects no metrics of the process.
+      if (memory.text(name) === '/proc') return ERRNO.ENOENT;
       return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
     },
     statfs: (name, into) =>

@@ -17,9 +17,14 @@ export function pathAt(process: LinuxProcess, folder: number, pointer: number): 
   const [, command] = COMMAND.exec(name) ?? [];
   if (command !== undefined && name !== process.running.invocation.file)
     process.missing.add(`the command ${command}`);
-  else if (KERNEL_FILE.test(name)) process.missing.add(`the file ${name.replace(/\/\d+\b/g, '/N')}`);
+  else if (KERNEL_FILE.test(name)) process.missing.add(kernelFileLabel(name));
   if (folder === AT_FDCWD || name === '' || name.startsWith('/')) return name;
   return `${pathOfFolder(process, folder)}/${name}`.replace(/^\/\//, '/');
+}
+
+/** Names a file of the kernel without its process ids, so that `tolerate` can match it. */
+export function kernelFileLabel(path: string): string {
+  return `the file ${path.replace(/\/\d+\b/g, '/N')}`;
 }
 
 /** The current path of an open folder, which may have been renamed or removed since. */
