@@ -21,7 +21,7 @@ const SELF_CONTAINED = [ASSERTIONS_HOLD, ONE_OWNER, DONE_AT_MOST_ONCE];
  */
 export function isCheckable(family: Family, view: WorldView<ProcessTypes>): boolean {
   if (isInvariant(family)) return true;
-  if (family.properties.some(({ kind }) => kind !== 'always')) return false;
+  if (family.properties.length === 0 || family.properties.some(({ kind }) => kind !== 'always')) return false;
   const needsMore = (monitor: Monitor<ProcessTypes>): boolean =>
     monitor.parts !== undefined ||
     Object.keys(HOOKS).some((hook) => hook in monitor && !SERVED_HOOKS.includes(hook));
