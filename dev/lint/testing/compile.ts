@@ -61,5 +61,7 @@ function readProject(file: string): ts.ParsedCommandLine {
     },
   });
   if (config === undefined) throw new Error(`${file} is not a project`);
+  // TypeScript 6 drops the library of the project's edition, which it knows only as ESNext.
+  config.options.lib?.unshift('lib.esnext.d.ts');
   return config;
 }
