@@ -4,11 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { build } from 'esbuild';
 import { mutatedSources, mutating } from '../../bundle/mutate.mjs';
-import { FAILURES } from './failures.ts';
-import type { Failure } from './failures.ts';
+import { BUGS } from './bugs.ts';
 import type { Measurement } from './measure-shrinking.ts';
 
-/* Shrinks failures of default seeds, each in a process of its own, and prints the results and their cost. */
+/* Shrinks the first failure that default seeds find for known bugs, each in a process of its own, and prints the results and their cost. */
 
 /** A shrunk run with at most this many faults counts as small. */
 const FEW_FAULTS = 5;
@@ -16,13 +15,13 @@ const FEW_FAULTS = 5;
 /** The bundle finds the scenarios only from a folder of the checkout. */
 const BUNDLE = fileURLToPath(new URL(`../../../build/shrinking-${process.pid}.mjs`, import.meta.url));
 
-async function measure({ bug, seed }: Failure): Promise<Measurement | null> {
+async function measure(bug: string): Promise<Measurement | null> {
   const sources = mutatedSources(bug);
   if (sources === null) throw new Error(`there is no known bug ${bug}`);
   await build({
     stdin: {
-      contents: `import { measureShrinking } from './measure-shrinking.ts';
-        console.log(JSON.stringify(await measureShrinking(${seed})));`,
+      contents: `import { measureFirstFailure } from './measure-shrinking.ts';
+        console.log(JSON.stringify(await measureFirstFailure()));`,
       resolveDir: import.meta.dirname,
     },
     bundle: true,
@@ -61,20 +60,19 @@ function geometricMean(values: readonly number[]): number {
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const { args: bugs } = new Command('bench:shrinking')
-  .argument('[bug...]', 'only the failures of these known bugs')
+  .argument('[bug...]', 'these known bugs, in place of the usual ones')
   .parse();
 
 const measured: Measurement[] = [];
-for (const failure of FAILURES.filter(({ bug }) => bugs.length === 0 || bugs.includes(bug))) {
-  const measurement = await measure(failure);
-  const name = `${failure.bug}, seed ${failure.seed}`;
+for (const bug of bugs.length === 0 ? BUGS : bugs) {
+  const measurement = await measure(bug);
   if (measurement === null) {
-    print(`${name}: passes, so failures.ts needs the first seed that finds the bug now`);
+    print(`${bug}: no default seed fails`);
     process.exitCode = 1;
     continue;
   }
   measured.push(measurement);
-  print(`${name}: ${describe(measurement)}`);
+  print(`${bug}, seed ${measurement.seed}: ${describe(measurement)}`);
 }
 if (measured.length === 0) throw new Error('no failure was shrunk');
 const small = measured.filter(({ faults }) => faults <= FEW_FAULTS);

@@ -8,6 +8,7 @@ import { smallestRun } from '../../../runner/shrink/smallest-run.ts';
 
 /** What shrinking one failure has reached, and what it has cost. */
 export interface Measurement {
+  readonly seed: number;
   readonly property: string;
   readonly faultsBefore: number;
   readonly faults: number;
@@ -41,11 +42,23 @@ const HOST: Host = {
   onInterrupt: () => () => undefined,
 };
 
+/** The last seed that is tried. The default scenario finds each of its known bugs by then. */
+const LAST_SEED = 60;
+
+/** Shrinks the first failure among the default seeds. Returns null if all pass. */
+export async function measureFirstFailure(): Promise<Measurement | null> {
+  for (let seed = 1; seed <= LAST_SEED; seed += 1) {
+    const measurement = await measureShrinking(seed);
+    if (measurement !== null) return measurement;
+  }
+  return null;
+}
+
 /**
  * Shrinks the failure of a default seed as the command does, within the default budget. The cost includes the search for
  * robust timings, but neither the original run nor the reports. Returns null if the seed passes.
  */
-export async function measureShrinking(seed: number): Promise<Measurement | null> {
+async function measureShrinking(seed: number): Promise<Measurement | null> {
   const unchanged = { nodes: null, durationMicros: null, properties: null, config: null };
   const opened = createBackend(HOST).open('chaos', unchanged);
   const prepared = opened.prepare(seed);
@@ -63,5 +76,12 @@ export async function measureShrinking(seed: number): Promise<Measurement | null
   const { before, after, realMs, ending } = found.smallest;
   const { faults, requests, nodes } = after;
   const sizes = { faultsBefore: before.faults, faults, requests, nodes };
-  return { property: violation.property, ...sizes, ...search.effort, cpuSeconds: realMs / 1000, ending };
+  return {
+    seed,
+    property: violation.property,
+    ...sizes,
+    ...search.effort,
+    cpuSeconds: realMs / 1000,
+    ending,
+  };
 }
