@@ -26,8 +26,7 @@ interface Checkpoint extends TrialWorld {
  * Runs the trials of an explanation. Most of their events precede the branch point, so trials with the same one can share a
  * world, which a snapshot takes back there.
  *
- * A snapshot misses two closures of the world, which only supply random values: the streams, which each branch
- * reseeds, and the counter that keeps incarnations unique.
+ * A snapshot misses the world's random streams, which each branch reseeds.
  */
 export class TrialRunner {
   private readonly specOf: (input: SystemInput) => RunSpec<ProcessTypes>;

@@ -230,6 +230,7 @@ export class World<T extends ProcessTypes> {
       isolate,
       pause: (machine, { fault }) => this.injector.pauseInStep(machine, fault),
     });
+    const incarnationOf = incarnations(random);
     this.dispatcher = new EventDispatcher<T>({
       world,
       network,
@@ -237,7 +238,9 @@ export class World<T extends ProcessTypes> {
       readyList,
       outbox,
       nextIncarnation:
-        order === undefined ? incarnations(random) : ({ index, starts }) => incarnationInOrder(index, starts),
+        order === undefined
+          ? () => incarnationOf(world.machines.reduce((all, { starts }) => all + starts, 0))
+          : ({ index, starts }) => incarnationInOrder(index, starts),
       observer: checker,
     });
     this.network = network;

@@ -3,7 +3,8 @@ import { streams } from '../../primitives/random/streams.ts';
 import { incarnations } from './incarnations.ts';
 
 it('stays unique and positive beyond the range of small integers', () => {
-  const all = Array.from({ length: 66_000 }, incarnations(streams(1)));
+  const incarnationOf = incarnations(streams(1));
+  const all = Array.from({ length: 66_000 }, (_, at) => incarnationOf(at + 1));
   expect(new Set(all).size).toBe(all.length);
   expect(
     all.findIndex(
