@@ -21,7 +21,7 @@ import type { Process, ProcessTypes } from '../exports/index.ts';
 /** The spellings of each option's default. Options without one, such as `nodes`, are in `WITHOUT_DEFAULT`. */
 const DEFAULTS: Record<string, readonly unknown[]> = {
   duration: [MINUTE, '60s'],
-  recovery: ['auto', 10 * SECOND, '10s'],
+  recovery: ['auto'],
   defaultProperties: ['auto'],
   properties: [[]],
   accept: [[]],
@@ -149,12 +149,14 @@ it('has the default of every option', () => {
   expect(listed()).toEqual(available);
 });
 
-describe.each(Object.entries(SYSTEMS))('%s', (_name, definitionOf) => {
+describe.each(Object.entries(SYSTEMS))('%s', (name, definitionOf) => {
   const project = () => temporaryProject({ 'relay.mjs': RELAY, 'counter.mjs': COUNTER });
 
-  it.each(['duration', 'recovery'])('runs the same with %s as the number of its default', async (option) => {
+  // Only the default shortens the recovery of a service.
+  const numbers = [{ duration: MINUTE }, ...(name.includes('service') ? [] : [{ recovery: 10 * SECOND }])];
+
+  it.each(numbers)('runs the same with %o, the number of a default', async (stated) => {
     const folder = project();
-    const stated = { [option]: DEFAULTS[option].find((value) => typeof value === 'number') };
     const [plain, explicit] = [definitionOf({}, folder), { ...definitionOf({}, folder), ...stated }];
     expect(await outcomeOf(explicit)).toEqual(await outcomeOf(plain));
   });

@@ -111,7 +111,8 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   readonly duration?: Duration | Micros;
   /**
    * The time without faults at the end, within which the system must recover. A number is in microseconds. The default,
-   * `'auto'`, is 10 s or what the properties need, and lets a final check wait for programs that are still recovering.
+   * `'auto'`, is 10 s or what the properties need, and less in most seeds of a service. It lets a final check wait for
+   * programs that are still recovering.
    */
   readonly recovery?: Duration | Micros | 'auto';
   /**
