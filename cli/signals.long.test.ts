@@ -55,7 +55,7 @@ async function ended(
 /** A history that no search can decide in time. */
 function hardHistory(): string {
   const stream = new Stream('hard');
-  const shape = { operations: 2_000, processes: 50, guessed: 1, failed: 2, unknown: 2, silent: 0 };
+  const shape = { operations: 2_000, processes: 50, guessed: 0, failed: 2, unknown: 2, silent: 0 };
   const asked = new Map<
     unknown,
     { readonly f: string; readonly key: string | number; readonly value: unknown }

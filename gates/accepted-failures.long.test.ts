@@ -4,7 +4,7 @@ import { Project } from './testing/project.ts';
 
 const entriesOf = (...failures: string[]) => failures.map((failure) => ({ failure, reason: 'known' }));
 
-const TESTS = `import fc from 'fast-check';
+const TESTS = `import * as fc from 'fast-check';
   import { test } from 'vitest';
   import { gate } from 'lockstep/vitest';
   import all from './all.mjs';

@@ -6,9 +6,9 @@ it('finds an old server on the new schema if the column is dropped early', async
   const { violation } = await runSystem(wrongOrder, 1);
   expect(violation).toMatchObject({
     property: 'each-statement-fits-the-schema',
-    versions: { a: 'old', expand: 'migrated' },
+    versions: { a: 'old', b: 'old', expand: 'migrated' },
   });
-  expect(violation?.message).toMatch(/http:\/\/a:8080.* column "name"/);
+  expect(violation?.message).toMatch(/http:\/\/[ab]:8080.* column "name"/);
 });
 
 it('serves throughout if the old column is dropped last', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-/* Installs the package that `npm ci` has built into a CommonJS project with jest, and without vitest and fast-check. */
+/* Installs the package into a CommonJS project with jest, and without vitest and fast-check. */
 const project = mkdtempSync(join(tmpdir(), 'lockstep-runners-'));
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
@@ -44,7 +44,7 @@ beforeAll(() => {
     'counter.js',
     `const { test } = require('node:test'); const { gate } = require('lockstep/node-test');${TESTS}`,
   );
-  const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', project];
+  const pack = ['pack', '--silent', '--pack-destination', project];
   const tarball = execFileSync('npm', pack, { encoding: 'utf8' }).trim().split('\n').at(-1) ?? '';
   execFileSync(
     'npm',

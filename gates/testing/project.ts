@@ -20,7 +20,7 @@ const CONFIG = {
   resolve: {
     alias: { 'lockstep/vitest': join(ROOT, 'gates/index.ts'), lockstep: join(ROOT, 'exports/index.ts') },
   },
-  test: { pool: 'threads', isolate: false, testTimeout: 120_000, experimental: { fsModuleCache: true } },
+  test: { pool: 'threads', isolate: false, testTimeout: 120_000, fsModuleCache: true },
 };
 
 /** The output and exit status of a shell command. */

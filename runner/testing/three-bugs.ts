@@ -12,6 +12,7 @@ export function moduleWith(accept: readonly object[]): string {
     const member = { timers: [], start: () => 'works', step: (_, { body }) => (body.startsWith('order') ? lookUp(body) : body) };
     const names = ['ann', 'bob', 'cat'];
     const system = defineSystem({
+    responses: 'none',
       nodes: Object.fromEntries(names.map((name) => [name, member])),
       faults: 'none',
       duration: '1s',

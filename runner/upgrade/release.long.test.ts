@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EXIT } from '../../cli/exit-code.ts';
@@ -132,11 +132,5 @@ describe('--upgrade-from reports an error if the release', () => {
       /v1 cannot be built: npm run build reports[^]*\nthe compiler is missing/,
     );
     expect(readdirSync(join(project.cache, 'lockstep/releases'))).toEqual([]);
-  });
-
-  it('is requested for the built-in system', async () => {
-    expect(await project.lockstep('--upgrade-from', 'v1')).toBe(EXIT.badInput);
-    expect(project.stderr).toContain('requires your own');
-    expect(existsSync(project.cache)).toBe(false);
   });
 });

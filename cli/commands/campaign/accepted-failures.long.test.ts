@@ -101,14 +101,14 @@ it('a property counts only the runs in which it has held to the end', async () =
 });
 
 it.each([5, 6])(
-  'seed %d is vacuous, because no property holds beside its accepted failures',
+  'seed %d does not pass, because no property holds beside its accepted failures',
   async (seed) => {
     const { run, campaign } = projectAccepting(LOSES, WAITS, THROWS);
     const vacuous = { outcome: 'vacuous', vacuous: ['no property has held beside the accepted failures'] };
     expect(await campaign('--seeds', `${seed}..${seed}`)).toMatchObject(vacuous);
     expect(
       runDocumentSchema.parse(JSON.parse((await run('--seed', String(seed), '--json')).text)),
-    ).toMatchObject(vacuous);
+    ).toMatchObject({ ...vacuous, outcome: 'incomplete' });
   },
 );
 

@@ -29,6 +29,7 @@ const TOOLING = [
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
     'dev/bundle/compacted.mjs',
+    'dev/bundle/with-tabs.mjs',
     'dev/debugger/debug-session.mjs',
     'dev/debugger/debugged-systems.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
