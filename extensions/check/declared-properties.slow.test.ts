@@ -260,19 +260,6 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
     ).toMatchObject({ verdict: 'incomplete', omissions: [expect.stringContaining('contradicts')] });
   });
 
-  it('if an invariant is violated after a mock has responded without an earlier write', async () => {
-    const list = { 200: { description: 'the parcels', content: { 'application/json': { example: [] } } } };
-    const paths = { '/parcels': { get: { responses: list }, post: { responses: list } } };
-    const { verdict, ids } = await checked({
-      handler: `await fetch('http://api/parcels', { method: 'POST' });
-        always('it is listed', (await (await fetch('http://api/parcels')).json()).length > 0);
-        return 201;`,
-      nodes: "api: lockstep.httpService({ openapi: '../api.json' }),",
-      files: { 'api.json': { openapi: '3.0.0', paths } },
-    });
-    expect({ verdict, ids }).toEqual({ verdict: 'incomplete', ids: [] });
-  });
-
   it('if the service continues without a command that is not simulated', async () => {
     const start = "try { (await import('node:child_process')).execSync('convert --version'); } catch {}";
     expect(await checked({ start })).toMatchObject({

@@ -10,7 +10,6 @@ import { expectKnown, folderInStack } from '../runtime/program.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import { loadOpenApi } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
-import { staleReads } from './openapi/stale-reads.ts';
 import { Router } from './routes.ts';
 import type { Routes, ServiceAnswer } from './routes.ts';
 import { serve } from './serve.ts';
@@ -163,7 +162,6 @@ export function serviceNode<State extends object>(
       (program) => serviceOf(program).state,
       () => undefined,
     ),
-    ...(openapi !== undefined && { properties: () => [staleReads] }),
     isAt: (name) => hosts.has(name),
   };
 }

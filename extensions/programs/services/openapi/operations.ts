@@ -9,7 +9,6 @@ import type { DescriptionNode } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
 import { asLastPage, withoutNextLink } from './pagination.ts';
 import { requestMismatch } from './request-mismatch.ts';
-import { recordStaleRead } from './stale-reads.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
@@ -89,7 +88,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
       if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
       else if (isRunning() && request.state.calls.some((call) => isRelated(call.path, request.path)))
-        recordStaleRead(name);
+        doubtRead(name);
       return { ...exampleResult, body: fitExampleToRequest(exampleResult.body, request, path) };
     };
     const key = parameters
@@ -134,6 +133,17 @@ function doubtRequest(operation: string, mismatch: string): void {
 /** Whether two paths name the same resource, or a collection and one of its items. */
 function isRelated(a: string, b: string): boolean {
   return a === b || posix.dirname(a) === b || posix.dirname(b) === a;
+}
+
+/** The file does not say what a write changes, so a read returns its example, whatever the real API would. */
+function doubtRead(operation: string): void {
+  recordObligation((node) =>
+    doubt(
+      `the operation ${operation} of ${node}`,
+      'because its response does not show the earlier write to that resource',
+      'Handle the operation in the option routes, where state.calls has the writes.',
+    ),
+  );
 }
 
 function expectVersion(root: DescriptionNode): void {

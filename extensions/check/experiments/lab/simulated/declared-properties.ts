@@ -15,7 +15,6 @@ import { PropertyChecker } from '../../../../../sim/world/property-checker.ts';
 import { isInvariantNote } from '../../../../programs/databases/shared/invariants.ts';
 import type { InvariantNote } from '../../../../programs/databases/shared/invariants.ts';
 import { ASSERTIONS_HOLD } from '../../../../programs/properties/assertions.ts';
-import { staleReadMonitor } from '../../../../programs/services/openapi/stale-reads.ts';
 import type { StepRequest } from '../../flow/step.ts';
 import type { Actor } from '../actor.ts';
 import type { DeclaredViolation, ViolationDoubt } from '../declared-violation.ts';
@@ -245,9 +244,6 @@ export class DeclaredProperties {
 
   private checkerOf(family: Family, { view }: Watch): PropertyChecker<ProcessTypes> {
     const { accept, system } = this.spec;
-    return new PropertyChecker([family], undefined, view, staleReadMonitor, {
-      accept,
-      instances: system.instances,
-    });
+    return new PropertyChecker([family], undefined, view, [], { accept, instances: system.instances });
   }
 }
