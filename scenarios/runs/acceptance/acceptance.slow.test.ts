@@ -310,6 +310,27 @@ describe('the phase', () => {
     expect(order).toEqual(['retry', 'delayed request', 'recover']);
   });
 
+  it("waits for a delayed request for a session, which could evict the new client's", () => {
+    const keys = {
+      cluster: { ...BASE.cluster, config: { raft: { maxSessions: 2 } } },
+      workload: { clients: 1 },
+      faults: [{ at: '0s', slow: { node: 'client1', latency: '60s', for: '10s' } }],
+      acceptance: [],
+    };
+    const order: string[] = [];
+
+    run({
+      ...prepare(generateRun(scenarioWith(keys), 1)),
+      watch: () => ({
+        onRequest: (_node, _id, { kind }, _origin, sentAt) =>
+          kind === 'open-session' && sentAt < 10_000_000 && order.push('delayed request'),
+        onAcceptance: ({ kind, step }) => kind === 'completed' && order.push(step),
+      }),
+    });
+
+    expect(order.slice(-2)).toEqual(['delayed request', 'recover']);
+  });
+
   it('does not depend on the selected properties', () => {
     const generated = generateRun(scenarioWith({ acceptance: 'drawn' }), 1);
     expect(run({ ...prepare(generated), families: [] }).hash).toBe(run(prepare(generated)).hash);

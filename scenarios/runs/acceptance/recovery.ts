@@ -9,6 +9,9 @@ import type { Phase } from './phase.ts';
 /** The kinds of message that carry an operator's request, to a controller or from there to the leader. */
 const OPERATOR_REQUESTS = ['init', 'join', 'join-ask', 'operate', 'operate-ask'];
 
+/** The kinds of message that can open a session. */
+const SESSION_REQUESTS = ['open-session', 'forward'];
+
 /** Lets the nodes restart after the faults, and powers off other clusters, which would compete for blank nodes. */
 export function* endFaults(phase: Phase): Routine {
   const { cluster, view, bounds, settings } = phase;
@@ -52,7 +55,12 @@ export function* recover(phase: Phase): Routine<boolean> {
   const requests =
     clients + Math.max(settings.operate.timeout, settings.join.timeout + settings.join.bindTimeout);
   // A delayed copy of an operator's request takes effect again, even after the operator has got its response.
-  const arrivedBy = Math.max(...OPERATOR_REQUESTS.map((kind) => controls.arrivedBy(kind)));
+  // That of a request for a session evicts the new client's, if there are too few for all clients.
+  const kinds = [
+    ...OPERATOR_REQUESTS,
+    ...(context.options.maxSessions < view.nodeCount ? SESSION_REQUESTS : []),
+  ];
+  const arrivedBy = Math.max(...kinds.map((kind) => controls.arrivedBy(kind)));
   const within = Math.max(0, arrivedBy - view.now) + bounds.election + requests + settlingTime(phase);
   const growth = new LogGrowth(everywhereWithin(context));
   yield* phase.steps.reach({ name: 'recovery', description: 'the recovery', within }, () => {
@@ -60,7 +68,8 @@ export function* recover(phase: Phase): Routine<boolean> {
     for (const node of cluster.rivals()) powerOff(phase, node);
     if (minority.length > 0 && !cluster.canElectLeader())
       for (const node of minority.splice(0)) controls.start(node);
-    if (view.now <= arrivedBy) return { nodes: [], what: "an operator's request is still in flight" };
+    if (view.now <= arrivedBy)
+      return { nodes: [], what: 'a request from the time of the faults is still in flight' };
     return cluster.whyNotReady(growth) ?? cluster.waitingClient() ?? cluster.forwardingNode();
   });
   cluster.updateMembers();
