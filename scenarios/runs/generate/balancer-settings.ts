@@ -1,5 +1,5 @@
 import { ifDefined } from '../../../sim/format/yaml/if-defined.ts';
-import type { Streams } from '../../../sim/index.ts';
+import type { Micros, Streams } from '../../../sim/index.ts';
 import {
   BALANCE_ALGORITHMS,
   BALANCER_MODES,
@@ -8,6 +8,7 @@ import {
   drawsOf,
 } from '../../nodes/balancer/balancer-settings.ts';
 import type { BalanceAlgorithm, BalancerSettings } from '../../nodes/balancer/balancer-settings.ts';
+import { findShortLimit } from '../../nodes/balancer/check-times.ts';
 import { BALANCER_PROFILE_NAMES } from '../../input/file/scenario-keywords.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import { statedOr, intIn } from './random-values.ts';
@@ -39,6 +40,13 @@ export function generateBalancer(scenario: Scenario, streams: Streams): Balancer
     ...ifDefined('retries', balancer.retries),
     ...ifDefined('redispatch', balancer.redispatch),
   };
+}
+
+/** Returns the settings with the standard profile if their own checks can time out at this round-trip time. */
+export function withPassingChecks(settings: BalancerSettings, roundTrip: Micros): BalancerSettings {
+  return findShortLimit(settings, roundTrip) === null
+    ? settings
+    : { ...settings, ...BALANCER_PROFILES.standard };
 }
 
 /** Converts HAProxy's `balance` to the settings of the simulated balancer. */

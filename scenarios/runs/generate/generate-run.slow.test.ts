@@ -22,6 +22,13 @@ const faultsOf = (generated: GeneratedRun): readonly Fault[] =>
   generated.plan.faults.map(({ fault }) => fault);
 
 describe('generating a run from a scenario', () => {
+  it('sends clients through the balancer of a feature only if its checks can pass', () => {
+    const scenario = openScenario('chaos');
+    const stated = { ...scenario, balancer: { profile: 'fast' as const } };
+    expect(generateRun(scenario, 9101986).balancer).toMatchObject({ inter: 2 * SECOND });
+    expect(generateRun(stated, 9101986).balancer).toMatchObject({ inter: SECOND / 2 });
+  });
+
   it('gives the same run for the same seed', async () => {
     await fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {

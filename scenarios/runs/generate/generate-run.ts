@@ -24,7 +24,7 @@ import { BALANCER, OPERATOR, clientName, memberName } from '../../nodes/raft-clu
 import { slowestNetwork, withRegionsResolved } from '../../input/regions/regions.ts';
 import { workingLatencyOf } from '../../input/regions/working-latency.ts';
 import { generateRecovery, generateRoutine } from './ending.ts';
-import { generateBalancer } from './balancer-settings.ts';
+import { generateBalancer, withPassingChecks } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
 import { generateWorkload, simultaneousWrites } from './client-workload.ts';
 import { generateSize } from './cluster-size.ts';
@@ -82,7 +82,12 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   });
   const network = slowestNetwork(profile.network);
   const timing = { ...local, latency: network.latency };
-  const balancer = generateBalancer(scenario, streams);
+  const drawnBalancer = generateBalancer(scenario, streams);
+  // No cluster could serve the clients of a balancer that marks every server down, so a feature must not add one.
+  const balancer =
+    drawnBalancer !== undefined && file.balancer === undefined && scenario.workload?.through === 'balancer'
+      ? withPassingChecks(drawnBalancer, 2 * network.latency[1])
+      : drawnBalancer;
   const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
   const episodes = generateEpisodes(
     scenario.chaos?.episodes ?? [],
