@@ -11,7 +11,7 @@ import { setEnvironmentData } from 'node:worker_threads';
  * code 5, except for a known bug whose patch does not apply.
  */
 process.on('uncaughtException', fail);
-// Monitors read messages and states of many shapes. With V8's default of 4, a campaign takes 4 % longer.
+// Monitors read messages and states of many shapes. With V8's default of 4, more of those reads are megamorphic.
 setFlagsFromString('--max-valid-polymorphic-map-count=10');
 const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;

@@ -340,7 +340,7 @@ export interface TracingOptions {
   /** The run's violation, if no further run is to analyse it. */
   readonly brief?: Violation | undefined;
   /** Whether the run is expected to violate nothing. It then collects nothing for the analysis of a violation, and has none. */
-  readonly passes?: boolean;
+  readonly expectsPass?: boolean;
 }
 
 /** The result of replaying a trace. */

@@ -100,7 +100,7 @@ export async function repeatedRun(
   try {
     const outcome = await prepared.trace(null, onEvent, yieldNow, {
       records,
-      passes: footer.violation === null,
+      expectsPass: footer.violation === null,
     });
     const { result, recorded, analysis: known, account } = outcome;
     const isSame = result.hash === footer.hash && result.events === footer.events;

@@ -360,7 +360,7 @@ async function tracedRun(prepared: PreparedRun, execution: Execution, first?: Ru
         records: true,
         explainMs: execution.explainMs,
         brief,
-        passes: before === undefined ? execution.page === true : before.violation === null,
+        expectsPass: before === undefined ? execution.page === true : before.violation === null,
       }),
     );
     if (before !== undefined) {

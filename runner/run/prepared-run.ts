@@ -70,18 +70,18 @@ export function preparedRun<T extends ProcessTypes>(
       }),
     trace: (onLine, onEvent, yieldNow, options = {}) =>
       guarded(async () => {
-        const { records = false, explainMs = MAX_EXPLANATION_MS, brief, passes = false } = options;
+        const { records = false, explainMs = MAX_EXPLANATION_MS, brief, expectsPass = false } = options;
         const header = headerOf(run, host);
-        const reported = new ReportedEvents<T>(formatters, !passes);
+        const reported = new ReportedEvents<T>(formatters, !expectsPass);
         let subsystem: Subsystem | undefined;
         if (brief !== undefined) subsystem = formatters?.subsystem?.(brief);
-        else if (!passes) subsystem = await violatedSubsystem(run, yieldNow);
+        else if (!expectsPass) subsystem = await violatedSubsystem(run, yieldNow);
         const states = subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
         const recorder =
           records !== false ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let facts: FactRecorder | undefined;
-        if (!passes) watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
+        if (!expectsPass) watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
         let last: TraceEvent | null = null;
         const stacks = new Map<number, readonly string[]>();
         const emit = (event: TraceEvent): void => {
@@ -110,7 +110,7 @@ export function preparedRun<T extends ProcessTypes>(
           stacks,
           nodeStates: finalNodeStates(world.view, violation, formatters),
           analysis:
-            violation === null || passes
+            violation === null || expectsPass
               ? {}
               : {
                   facts: facts?.factsOf(violation) ?? [],

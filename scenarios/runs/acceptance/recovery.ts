@@ -55,7 +55,7 @@ export function* recover(phase: Phase): Routine<boolean> {
   const requests =
     clients + Math.max(settings.operate.timeout, settings.join.timeout + settings.join.bindTimeout);
   // A delayed copy of an operator's request takes effect again, even after the operator has got its response.
-  // That of a request for a session evicts the new client's, if there are too few for all clients.
+  // If `maxSessions` is low, a delayed request to open a session can evict the new client's session.
   const kinds = [
     ...OPERATOR_REQUESTS,
     ...(context.options.maxSessions < view.nodeCount ? SESSION_REQUESTS : []),

@@ -144,12 +144,12 @@ export function responsesOf(
     .join(', ');
 }
 
-/** The label of an interleaving on so many instances of the service. */
+/** Returns the label of a race, given the number of service instances. */
 export function raceLabel(instances: number): string {
   return instances === 2 ? 'on two instances' : 'concurrently';
 }
 
-/** The label of an experiment that injects a fault so many times in a row. */
+/** Returns the label of an interrupted request, given its fault and the number of consecutive injections. */
 export function interruptionLabel(fault: CallFault, times: number): string {
   return fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
 }
