@@ -19,6 +19,11 @@ export class Descriptors {
     return this.open.get(descriptor) ?? fail(ERRNO.EBADF);
   }
 
+  /** The open descriptors, in ascending order. */
+  get all(): readonly number[] {
+    return [...this.open.keys()].sort((a, b) => a - b);
+  }
+
   has(descriptor: number): boolean {
     return this.open.has(descriptor);
   }

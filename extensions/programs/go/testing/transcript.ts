@@ -73,7 +73,7 @@ function interpreter(runtime: MockRuntime, step: Step): object {
   const note = running.kernel.note.bind(running.kernel);
   running.kernel.note = (observation) => {
     const { kind, file } = observation as { kind: string; file?: string };
-    if (kind === 'call-unsimulated') step.events.push('unsimulated');
+    if (kind === 'call-unsimulated' || kind === 'api-ignored') step.events.push('unsimulated');
     if (kind === 'fsync-done') step.events.push(`synced ${file}`);
     note(observation);
   };

@@ -7,6 +7,7 @@ import { onDisk } from '../call.ts';
 import type { Pending } from '../call.ts';
 import { Description, O } from '../description.ts';
 import { ERRNO, errnoOf, fail } from '../errno.ts';
+import type { Entry } from './folder-entries.ts';
 import type { Locks } from './locks.ts';
 import type { Mappings } from './mappings.ts';
 
@@ -32,7 +33,7 @@ export class DiskFile extends Description {
   readonly path: string;
   position = 0;
   /** The entries of a folder that `getdents64` has yet to return; null before its first call. */
-  unlisted: (readonly [name: string, node: Inode])[] | null = null;
+  unlisted: Entry[] | null = null;
   /** The descriptor by which the simulated disk knows the file. Go does not see it. */
   private readonly handle: number;
   private readonly owner: FileOwner;

@@ -4,6 +4,8 @@ import { takesAssertions } from '../devices.ts';
 import { ERRNO, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
+import { writeEntries } from './folder-entries.ts';
+import { KernelFile } from './kernel-files.ts';
 import { flock } from './lock-calls.ts';
 import type { MappingRequest } from './mappings.ts';
 import { changeOwner } from './path-calls.ts';
@@ -19,8 +21,6 @@ const MADV_DONTNEED = 4;
 const PAGE_BYTES = 4096;
 /** The most that one call of `sendfile` sends. */
 const SEND_FILE_BYTES = 16 * PAGE_BYTES;
-/** The bytes of a `struct linux_dirent64` before its name. */
-const ENTRY_HEADER_BYTES = 19;
 
 /** The system calls for open files of the disk, and for mappings. */
 export function fileCalls(process: LinuxProcess): Calls {
@@ -70,13 +70,14 @@ export function fileCalls(process: LinuxProcess): Calls {
       });
     },
     lseek(descriptor, offset, whence) {
-      if (descriptors.get(descriptor).type === 'device') return 0;
-      const file = fileOf(descriptor, ERRNO.ESPIPE);
+      const open = descriptors.get(descriptor);
+      if (open.type === 'device') return 0;
+      const file = open instanceof KernelFile ? open : fileOf(descriptor, ERRNO.ESPIPE);
       const base = [0, file.position, file.size][whence];
       if (base === undefined) return process.unsimulated(`lseek with whence ${whence}`, ERRNO.EINVAL);
       if (base + offset < 0) return ERRNO.EINVAL;
       file.position = base + offset;
-      file.unlisted = null;
+      if (file instanceof DiskFile) file.unlisted = null;
       return file.position;
     },
     ftruncate(descriptor, size) {
@@ -127,10 +128,17 @@ export function fileCalls(process: LinuxProcess): Calls {
       return changeOwner(user, group);
     },
     getdents64(descriptor, into, size) {
+      const open = descriptors.get(descriptor);
+      if (open instanceof KernelFile && open.type === 'folder')
+        return writeEntries(open.unlisted, memory.slice(into, size));
       const folder = fileOf(descriptor, ERRNO.ENOTDIR);
       return onDisk('read', () => {
         const path = pathOfFolder(process, descriptor);
-        folder.unlisted ??= [...files.entriesOf(path)];
+        folder.unlisted ??= Array.from(files.entriesOf(path), ([name, node]) => ({
+          name,
+          id: node.id,
+          mode: modeOf(node),
+        }));
         return writeEntries(folder.unlisted, memory.slice(into, size));
       });
     },
@@ -183,21 +191,4 @@ export function fileCalls(process: LinuxProcess): Calls {
     mlockall: hint,
     munlockall: hint,
   };
-}
-
-/** Moves as many entries as fit into a buffer, each as a `struct linux_dirent64`. Returns the number of bytes. */
-function writeEntries(entries: NonNullable<DiskFile['unlisted']>, into: Buffer): number {
-  let [at, count] = [0, 0];
-  for (const [name, node] of entries) {
-    const size = Math.ceil((ENTRY_HEADER_BYTES + Buffer.byteLength(name) + 1) / 8) * 8;
-    if (at + size > into.length) break;
-    into.fill(0, at, at + size).writeUInt32LE(node.id, at);
-    into.writeUInt16LE(size, at + 16);
-    into.writeUInt8(modeOf(node) >> 12, at + 18);
-    into.write(name, at + ENTRY_HEADER_BYTES);
-    at += size;
-    count += 1;
-  }
-  entries.splice(0, count);
-  return at;
 }

@@ -1,4 +1,4 @@
-import { unsupported } from '../../../node/unsupported/unsupported.ts';
+import { reportUnsimulated, unsupported } from '../../../node/unsupported/unsupported.ts';
 import { bytesAt } from '../../../os/disk/volume.ts';
 import type { FileInode, Inode } from '../../../os/disk/volume.ts';
 import { ERRNO } from '../errno.ts';
@@ -11,6 +11,9 @@ const MIN_WINDOW_BYTES = 64 << 20;
 /** Mappings are searched for changes in pieces of this size, and page by page only within a piece that differs. */
 const PIECE_BYTES = 256 << 10;
 const ZEROS = Buffer.alloc(PIECE_BYTES);
+
+const ALIASED_WRITE = 'a write to a page that is mapped twice';
+const ALIAS_HINT = 'The other mapping shows it only after the next call that uses the file.';
 
 /** Memory outside Go's heap. All of it beyond the first `used` bytes is zero. */
 export interface Window {
@@ -127,11 +130,24 @@ export class Mappings {
         for (let at = piece; at < Math.min(end, piece + PIECE_BYTES); at += PAGE_BYTES) {
           const [page, position] = [bytesIn(at, PAGE_BYTES), offset + at];
           if (hasBytes(node, position, page)) continue;
+          if (this.isAliased(mapping, position)) reportUnsimulated(ALIASED_WRITE, ALIAS_HINT);
           file.writeMapped(page, position);
           this.refresh(node, position, position + page.length);
         }
       }
     }
+  }
+
+  /** Whether another shared mapping shows the same position of a mapping's file. */
+  private isAliased(mapping: Mapping, position: number): boolean {
+    return [...this.mapped.values()].some(
+      (other) =>
+        other !== mapping &&
+        other.isShared &&
+        fileOf(other) === fileOf(mapping) &&
+        position >= other.offset &&
+        position < other.offset + other.length,
+    );
   }
 
   /** Zeroes memory. It skips what is zero already, because a write would commit its pages. */

@@ -7,7 +7,7 @@ import { Device } from '../devices.ts';
 import { ERRNO, errnoOf, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
-import { isNeededKernelFile } from './kernel-files.ts';
+import { kernelFileType, mayBeKernelFile, openKernelFile } from './kernel-files.ts';
 import { AT_FDCWD, kernelFileLabel, pathAt, pathOfFolder } from './paths.ts';
 import { MAY } from '../../../os/disk/permissions.ts';
 import { resolvePath } from '../../../os/disk/resolve-path.ts';
@@ -43,7 +43,7 @@ export function pathCalls(process: LinuxProcess): Calls {
       // The call itself reports an error of the disk.
       errnoOf(error);
     }
-    if (isNeededKernelFile(found, running.process.pid) && !exists(found))
+    if (mayBeKernelFile(process, found) && !exists(found))
       process.unsimulated(kernelFileLabel(found), ERRNO.ENOENT);
     return found;
   };
@@ -87,6 +87,9 @@ export function pathCalls(process: LinuxProcess): Calls {
     openat(folder, name, flags, mode) {
       const device = devices.get(memory.text(name));
       if (device !== undefined) return descriptors.add(new Device(flags & O.ACCMODE, device));
+      const kernelFile =
+        (flags & O.ACCMODE) === O.RDONLY ? openKernelFile(process, memory.text(name)) : undefined;
+      if (kernelFile !== undefined) return descriptors.add(kernelFile);
       if ((flags & (O.PATH | O.TMPFILE)) !== 0)
         return process.unsimulated('open with O_PATH or O_TMPFILE', ERRNO.EOPNOTSUPP);
       return onDisk((flags & (O.CREAT | O.TRUNC)) === 0 ? 'read' : 'change', () =>
@@ -96,16 +99,13 @@ export function pathCalls(process: LinuxProcess): Calls {
     newfstatat(folder, name, into, flags) {
       const device = devices.get(memory.text(name));
       if (device !== undefined) return writeSpecialStatus(process, new Device(0, device).type, into);
-      // Programs test for this folder to learn whether the process that has left a lock file is alive.
-      if (memory.text(name) === `/proc/${running.process.pid}`)
-        return writeSpecialStatus(process, 'folder', into);
-      // Prometheus's client tests for it, and then collects no metrics of the process.
-      if (memory.text(name) === '/proc') return ERRNO.ENOENT;
+      const type = kernelFileType(process, memory.text(name));
+      if (type !== undefined) return writeSpecialStatus(process, type, into);
       return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
     },
     statfs: (name, into) =>
       read(() => {
-        find('statfs', path(AT_FDCWD, name));
+        if (kernelFileType(process, memory.text(name)) === undefined) find('statfs', path(AT_FDCWD, name));
         return writeDiskStatus(process, into);
       }),
     faccessat: (folder, name, mode) => read(() => files.expectAccess('access', path(folder, name), mode)),

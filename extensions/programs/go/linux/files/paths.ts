@@ -8,8 +8,8 @@ export const AT_FDCWD = -100;
 
 const COMMAND = /^(?:\/usr(?:\/local)?)?\/s?bin\/([^/]+)$/;
 
-/** The files that show the kernel's state. Package net reads its limit of connections there, and does without it. */
-const KERNEL_FILE = /^\/(?:proc|sys|dev)\/(?!sys\/net\/core\/somaxconn)/;
+/** The files that show the kernel's state. */
+const KERNEL_FILE = /^\/(?:proc|sys|dev)\//;
 
 /** Reads the path argument of a call such as `openat`, and makes it independent of the folder's descriptor. */
 export function pathAt(process: LinuxProcess, folder: number, pointer: number): string {

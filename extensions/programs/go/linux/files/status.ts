@@ -12,6 +12,7 @@ const SPECIAL_PERMISSIONS: Partial<Record<Description['type'], number>> = {
   device: 0o666,
   socket: 0o777,
   folder: 0o555,
+  file: 0o444,
 };
 const TYPE_BITS = 0o17_0000;
 const MAX_NAME_BYTES = 255;

@@ -83,17 +83,17 @@ func TestCases(t *testing.T) {
 	t.Run("bad", func(t *testing.T) { t.Error(os.Getenv("REASON")) })
 }
 
-func init() { os.ReadFile("/proc/self/cgroup") }
+func init() { os.ReadFile("/sys/fs/cgroup/memory.max") }
 
 func TestUnreachable(t *testing.T) {
 	net.Dial("tcp", "node2:7000")
 	net.Dial("tcp", "192.0.2.1:80")
 	t.Error("this has another cause")
-	os.ReadFile("/proc/self/stat")
+	os.ReadFile("/sys/fs/cgroup/cpu.max")
 }
 
 func TestFlakyWithLookup(t *testing.T) {
-	os.ReadFile("/proc/self/stat")
+	os.ReadFile("/sys/fs/cgroup/cpu.max")
 	TestFlaky(t)
 }
 
