@@ -54,7 +54,7 @@ export class ServerHttp2Stream extends Http2Stream {
     this.headersSent = true;
     this.sentHeaders = headers;
     this.waitsForTrailers = options.waitForTrailers === true;
-    this.sendHeaders(fields, isEmpty && !this.waitsForTrailers);
+    this.holdHeaders(fields, isEmpty && !this.waitsForTrailers);
     if (isEmpty) this.end();
   }
 

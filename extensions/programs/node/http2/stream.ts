@@ -59,6 +59,8 @@ export abstract class Http2Stream extends Duplex {
   private unread = 0;
   /** The rest of the one write in progress, which waits for an id or for window; null if there is none. */
   private unsent: PendingWrite | null = null;
+  /** Sends the headers of a response that {@link holdHeaders} has held back; null if there are none. */
+  private sendHeld: (() => void) | null = null;
 
   constructor(session: Http2Session) {
     super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: HIGH_WATER_MARK });
@@ -162,6 +164,7 @@ export abstract class Http2Stream extends Duplex {
     const { data, done } = unsent;
     const size = Math.min(data.length, this.window, session.window, session.remoteSettings.maxFrameSize);
     if (size <= 0 && data.length > 0) return false;
+    this.releaseHeaders();
     if (size > 0) {
       this.window -= size;
       session.window -= size;
@@ -204,6 +207,7 @@ export abstract class Http2Stream extends Duplex {
     const ownCode = error?.name === 'AbortError' ? CODE.cancel : CODE.internal;
     // Choose the RST_STREAM code: a failing session's code takes precedence over the stream's own.
     const code = error !== null ? sessionCode || ownCode : this.closed ? this.rstCode : sessionCode;
+    if (this.sendHeld !== null) [this.sendHeld, this.hasSentEnd] = [null, false];
     if (!this.closed) this.markClosed(code);
     this.sendReset(code);
     const { ended } = Reflect.get(this, '_readableState') as { readonly ended: boolean };
@@ -225,8 +229,23 @@ export abstract class Http2Stream extends Duplex {
 
   protected sendHeaders(fields: readonly Field[], isLast: boolean): void {
     this.touch();
+    this.releaseHeaders();
     this.session?.sendHeaders(this.id ?? 0, fields, isLast);
     if (isLast) this.markEndSent();
+  }
+
+  /** Sends headers with the next frame, or after this tick. As in Node, they are lost if the stream is destroyed first. */
+  protected holdHeaders(fields: readonly Field[], isLast: boolean): void {
+    this.touch();
+    this.sendHeld = () => this.session?.sendHeaders(this.id ?? 0, fields, isLast);
+    process.nextTick(() => this.releaseHeaders());
+    if (isLast) this.markEndSent();
+  }
+
+  private releaseHeaders(): void {
+    const { sendHeld } = this;
+    this.sendHeld = null;
+    sendHeld?.();
   }
 
   /** Emits an event with received headers. */
@@ -260,6 +279,7 @@ export abstract class Http2Stream extends Duplex {
   }
 
   private sendEnd(): void {
+    this.releaseHeaders();
     this.session?.send(FRAME.data, END_STREAM, this.id ?? 0, EMPTY_BUFFER);
     this.markEndSent();
   }
@@ -313,6 +333,7 @@ export abstract class Http2Stream extends Duplex {
   }
 
   private sendReset(code: number): void {
+    this.releaseHeaders();
     if (this.id === undefined || (this.hasSentEnd && this.hasReceivedEnd)) return;
     this.hasSentEnd = true;
     this.hasReceivedEnd = true;
