@@ -33,6 +33,12 @@ interface Shutdown {
   hasVanishedClient: boolean;
   /** The ports of its connections to servers. */
   readonly ports: Set<number>;
+  /** The servers to which it has had a connection. */
+  readonly servers: Set<NodeIndex>;
+  /** The clients that were connected after its last step. */
+  clients: readonly NodeIndex[];
+  /** The clients whose connections have stayed open for `MIN_WAIT` after the signal. */
+  readonly lateClients: Set<NodeIndex>;
 }
 
 /** Finds out whether another fault is in effect on a program between its signal and its exit. */
@@ -47,7 +53,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly heldUpAt = new Map<NodeIndex, Micros>();
   /** When each node's program has last failed to reach a server. */
   private readonly unreachedAt = new Map<NodeIndex, Micros>();
-  /** When each node's program has last opened or closed a connection, apart from its exit. */
+  /** When each node's program has last opened or closed a connection, apart from its exit, or sent a datagram. */
   private readonly changedAt = new Map<NodeIndex, Micros>();
   private readonly shutdowns = new WeakMap<RunningProgram, Shutdown>();
   /** When each mock has last injected a fault. */
@@ -66,7 +72,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   }
 
   onSend(from: NodeIndex, _to: NodeIndex, payload: unknown): void {
-    if (!isSegment(payload) || !CONNECTION_CHANGES.includes(payload.kind)) return;
+    if (isSegment(payload) && !CONNECTION_CHANGES.includes(payload.kind)) return;
     if (programOf(this.view.state(from))?.hasTerminated === false) this.changedAt.set(from, this.view.now);
   }
 
@@ -81,7 +87,15 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     if (this.hasDamagedConnection(node, program)) this.heldUpAt.set(node, this.view.now);
     const shutdown = this.shutdownOf(program);
     const connections = program.kernel.ports.established.filter(({ side }) => side === 'client');
-    for (const { sender } of connections) shutdown.ports.add(sender);
+    for (const { sender, peer } of connections) {
+      shutdown.ports.add(sender);
+      shutdown.servers.add(peer);
+    }
+    if (this.view.localClock(node) - program.termination.signalledAt >= MIN_WAIT)
+      for (const client of shutdown.clients) shutdown.lateClients.add(client);
+    shutdown.clients = program.kernel.ports.established.flatMap(({ side, peer }) =>
+      side === 'server' ? peer : [],
+    );
     shutdown.hasVanishedClient = halfOpenConnections(this.view, program, 'server').some(
       ({ peer, awaitsResponse }) => !awaitsResponse && this.view.starts(peer) > 1,
     );
@@ -100,15 +114,21 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
         .filter(({ name, until }) => until >= since && !ownSignals.includes(name));
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
     const shutdown = this.shutdownOf(program);
-    const hasWaited =
-      view.now - signalledAt >= MIN_WAIT || shutdown.waitsSince !== null || shutdown.longestWait > 0;
+    const hasWaited = shutdown.waitsSince !== null || shutdown.longestWait > 0;
     // A connection that an earlier timeout has closed makes a call fail at once.
     const mayNotice = ({ name, from }: FaultPeriod): boolean =>
       hasWaited ||
       !DELAYING_KEYS.includes(name.split(' ')[0] ?? '') ||
       (this.changedAt.get(node) ?? -Infinity) >= from;
-    if (faultsSince(signalledAt, (other) => contacts.mayNeed(node, other)).some(mayNotice)) return true;
-    if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
+    const called = contacts.calledBy(node);
+    if (faultsSince(signalledAt, (other) => called.has(other) || shutdown.servers.has(other)).some(mayNotice))
+      return true;
+    if (view.now - signalledAt >= MIN_WAIT) {
+      // Its own pause, or a client that cannot finish, uses up its grace period.
+      const awaited = new Set([node, ...shutdown.clients, ...shutdown.lateClients]);
+      if (shutdown.hasVanishedClient || faultsSince(signalledAt, (other) => awaited.has(other)).length > 0)
+        return true;
+    }
     const isStalled =
       (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt || this.longestWaitOf(shutdown) >= MIN_WAIT;
     if (!isStalled) return false;
@@ -133,6 +153,9 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
       longestWait: 0,
       hasVanishedClient: false,
       ports: new Set(),
+      servers: new Set(),
+      clients: [],
+      lateClients: new Set(),
     };
     this.shutdowns.set(program, shutdown);
     return shutdown;

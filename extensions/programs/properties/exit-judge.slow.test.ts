@@ -293,3 +293,36 @@ it.each([
     expect(run.violation?.property).toBe(property);
   },
 );
+
+it.each<[string, Fault]>([
+  ['a pause of its server', pauseOf('peer')],
+  ['a partition from its server', partitionOf('app')],
+])('does not excuse a slow shutdown that awaits no response during %s', async (_name, fault) => {
+  const peer = programWith(
+    "import net from 'node:net'; net.createServer((socket) => socket.on('data', () => socket.write('!'))).listen(80);",
+  );
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${FORCED_EXIT} });
+    setTimeout(() => net.connect(80, 'peer').resume().write('?'), 1000);`);
+  const run = await observedRun(defineSystem({ nodes: { app, peer }, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault }, STOP],
+  });
+  expect(run.violation?.property).toBe('no-crash');
+});
+
+it.each<[string, string | undefined, string, Fault]>([
+  ['is paused while connected', undefined, '', pauseOf('client')],
+  ['is paused after it has left', 'no-crash', '.end()', pauseOf('client')],
+  ['is down after it has left', 'no-crash', '.end()', { kind: 'crash', node: 'client', for: 15 * SECOND }],
+])('judges a failed shutdown of a server whose client %s', async (_name, property, ending, fault) => {
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${FORCED_EXIT} });
+    net.createServer((socket) => socket.resume()).listen(80);`);
+  const client = programWith(`import net from 'node:net';
+    setInterval(() => {}, 60_000);
+    setTimeout(() => net.connect(80, 'app').on('error', () => {})${ending}, 1000);`);
+  const run = await observedRun(defineSystem({ nodes: { app, client }, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault }, STOP],
+  });
+  expect(run.violation?.property).toBe(property);
+});
