@@ -5,6 +5,8 @@ import { simulate } from '../../script/simulate.ts';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { program } from '../program.ts';
 import { logsOf } from '../../testing/logs-of.ts';
+import { observedRun, programWith } from '../../testing/observed-run.ts';
+import { SECOND, defineSystem } from '../../../../sim/index.ts';
 
 /** Each case changes a built-in object, and reports whether the change is visible. */
 const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>> = {
@@ -14,6 +16,7 @@ const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>
   replaced: ['Number.isSafeInteger = () => 1', "Number.isSafeInteger('a')"],
   several: ['Object.defineProperties(Map.prototype, { added: { value: 1 } })', 'new Map().added'],
   assigned: ['Object.assign(BigInt.prototype, { added: 1 })', '1n.added'],
+  parent: ['Object.setPrototypeOf(WeakSet.prototype, { inherited: 1 })', 'new WeakSet().inherited'],
   function: ['Function.prototype.added = 1', '(() => {}).added'],
   intl: ['Intl.NumberFormat.added = 1', 'Intl.NumberFormat.added'],
   versions: ['process.versions.added = 1', 'process.versions.added'],
@@ -89,4 +92,19 @@ it('defines fixed properties, and rejects invalid descriptors, as Node does', as
     'TypeError',
     'TypeError',
   ]);
+});
+
+it.each(['Object.freeze', 'Object.seal', 'Object.preventExtensions', 'Reflect.preventExtensions'])(
+  'reports %s of a built-in object, which would last for all programs',
+  async (lock) => {
+    const nodes = { app: programWith(`${lock}(WeakSet.prototype);`) };
+    const { findings } = await observedRun(defineSystem({ nodes, faults: [], duration: SECOND }));
+    expect(findings).toMatchObject([{ kind: 'api-ignored' }]);
+    expect(Object.isExtensible(WeakSet.prototype)).toBe(true);
+  },
+);
+
+it("freezes a program's own objects", async () => {
+  const code = 'console.log(Object.isFrozen(Object.freeze({ a: 1 })), Object.freeze(1));';
+  expect(await logsOf(join(temporaryProject({ 'main.cjs': code }), 'main.cjs'))).toEqual(['true 1']);
 });

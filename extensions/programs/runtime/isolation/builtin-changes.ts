@@ -2,6 +2,7 @@ import { fillUnsafeBuffers } from '../patches/unsafe-buffers.ts';
 import { SharedObjects } from './shared-objects.ts';
 import type { PropertyChange } from './shared-objects.ts';
 import { adoptImplicitGlobals, removeFreeNames } from './free-names.ts';
+import { wrap } from './wrap.ts';
 
 /** The part of a running program that the isolation of built-in objects needs. */
 export interface IsolatedProgram {
@@ -144,6 +145,11 @@ export function watchModule(module: object, isShared: boolean): void {
     if (SHARED_EXPORT.test(name)) run?.objects.watch(Reflect.getOwnPropertyDescriptor(module, name)?.value);
 }
 
+/** Whether a value is a built-in object that the running program shares with the others. */
+export function isSharedNow(value: unknown): boolean {
+  return isInStep && run?.objects.has(value) === true;
+}
+
 /** After a run: restores the built-in objects and the real global object. */
 export function restoreBuiltins(): void {
   run?.end();
@@ -172,12 +178,6 @@ function makeConfigurable(target: unknown, key: PropertyKey, property: unknown):
 function guardDefinitions(): void {
   if (areDefinitionsGuarded) return;
   areDefinitionsGuarded = true;
-  type Define = (...args: unknown[]) => unknown;
-  const wrap = (owner: object, name: string, wrapper: (real: Define) => Define): void => {
-    // Libraries check that these are native, and a bound function passes for that.
-    const value = wrapper(Reflect.get(owner, name) as Define).bind(undefined);
-    Reflect.set(owner, name, Object.defineProperty(value, 'name', { value: name }));
-  };
   for (const owner of [Object, Reflect])
     wrap(
       owner,

@@ -25,13 +25,18 @@ function isSetting(target: object, key: PropertyKey): boolean {
   return target === EventEmitter && (key === 'defaultMaxListeners' || key === 'captureRejections');
 }
 
+/** The key under which an object's prototype is compared and restored like a property. */
+const PROTOTYPE = Symbol('[[Prototype]]');
+
 function propertyOf(target: object, key: PropertyKey): PropertyDescriptor {
+  if (key === PROTOTYPE) return { value: Reflect.getPrototypeOf(target) };
   if (isSetting(target, key)) return { value: Reflect.get(target, key) as unknown, writable: true };
   return Reflect.getOwnPropertyDescriptor(target, key) ?? {};
 }
 
 function setProperty(target: object, key: PropertyKey, property: PropertyDescriptor | undefined): boolean {
   if (property === undefined) return Reflect.deleteProperty(target, key);
+  if (key === PROTOTYPE) return Reflect.setPrototypeOf(target, property.value as object | null);
   return isSetting(target, key)
     ? Reflect.set(target, key, property.value)
     : defineProperty(target, key, property);
@@ -80,13 +85,15 @@ class Snapshot {
     this.count = keys.length;
     this.isSuspect = false;
     this.properties.clear();
-    for (const key of keys) if (!isManaged(target, key)) this.properties.set(key, propertyOf(target, key));
+    for (const key of [...keys, PROTOTYPE])
+      if (!isManaged(target, key)) this.properties.set(key, propertyOf(target, key));
   }
 
-  /** The quick comparison: it checks only the number of keys and the values of writable data properties. */
+  /** The quick comparison: it checks only the prototype, the number of keys and the values of writable data properties. */
   private looksUnchanged(): boolean {
     const target = this.target as Record<PropertyKey, unknown>;
     if (Reflect.ownKeys(target).length !== this.count) return false;
+    if (Reflect.getPrototypeOf(target) !== this.properties.get(PROTOTYPE)?.value) return false;
     for (const [key, { value, writable }] of this.properties)
       if (writable === true && !Object.is(target[key], value)) return false;
     return true;
@@ -119,6 +126,10 @@ export class SharedObjects {
     // `Function.prototype` is a function.
     for (; Object(prototype) === prototype; prototype = Object.getPrototypeOf(prototype))
       this.watch(prototype);
+  }
+
+  has(value: unknown): boolean {
+    return this.snapshots.has(value as object);
   }
 
   /** Makes the next `changes` compare an object in full. Returns false if it is not watched. */

@@ -3,6 +3,7 @@ import { createGetBuiltinModule, createBuiltinRequire } from '../../node/modules
 import { loadEnvFile } from '../../node/process/process-calls.ts';
 import { program } from '../current.ts';
 import { isolate } from '../isolation/builtin-changes.ts';
+import { guardLocks } from '../isolation/builtin-locks.ts';
 import { Loader } from './loader.ts';
 import type { Entry } from './program-loader.ts';
 import type { ProjectModules } from './project-modules.ts';
@@ -35,6 +36,7 @@ export function startProgram(
   const started = program();
   guardRealApi();
   capturePrimordials();
+  guardLocks();
   isolate(started);
   const require = createBuiltinRequire();
   started.requireBuiltin = require;
