@@ -39,6 +39,7 @@ it('treats a command that a package runs synchronously as not installed, and rep
 it.each([
   ["try { commands.execSync('pg_dump') } catch {}", '', /uses child_process\.execSync, .*other\.ts'\)\.$/m],
   ['', "try { commands.execSync('node a.js') } catch {}", /execSync, .* The package @a\/tool calls it\./],
+  ["commands.execSync('git rev-parse HEAD')", '', /uses the command git, which is not simulated/],
   ['', "commands.spawn('ffmpeg')", /uses child_process\.spawn, .* The package @a\/tool calls it\./],
 ])(
   'ends the run at an unsupported command that the program or a package starts: %s%s',

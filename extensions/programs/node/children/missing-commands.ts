@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { program } from '../../runtime/current.ts';
-import { callingPackage, unsupported } from '../unsupported/unsupported.ts';
+import { callingPackage, unsupported, unsupportedError } from '../unsupported/unsupported.ts';
 
 /** A trace note: a program has tried to run a command that the simulated machine does not have. */
 export interface CommandNote {
@@ -44,9 +44,22 @@ function missingCommandStub(api: string, fail: (file: string, args: readonly str
       };
       program().kernel.note(note);
     }
-    return fail(String(command), args);
+    try {
+      return fail(String(command), args);
+    } catch (error) {
+      refuseIfUncaught(error, unsupportedError(`the command ${name}`, NODE_ONLY_HINT, call));
+      throw error;
+    }
   };
   return Object.defineProperty(call, 'name', { value: api });
+}
+
+/** A program that relies on a probe would work where the command is installed, so its crash is no failure of its own. */
+function refuseIfUncaught(error: unknown, refusal: Error): void {
+  const { termination } = program();
+  termination.atEnd.add(() => {
+    if (termination.fatal?.error === error) termination.failRun(refusal);
+  });
 }
 
 const NO_OUTPUT = { status: null, signal: null, output: null, pid: 0, stdout: undefined, stderr: undefined };

@@ -10,6 +10,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { TimerOwner } from '../../runtime/timer-queue.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 import { pathOf } from './arguments.ts';
+import { reportKernelFile } from './kernel-files.ts';
 
 /** A validated system call that has not run yet. */
 export interface SystemCall<R> {
@@ -42,6 +43,7 @@ export function callNow<R>(call: SystemCall<R>): R {
   const { files, kernel } = program();
   // Writes to stdout and stderr are logged, which takes no time.
   if (kernel.isObserved || isLogged(call)) return call();
+  reportKernelFile(call.target);
   const store = storeFor(call);
   expectProgress(store, kernel);
   kernel.spend(store.oneWayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom));
@@ -65,6 +67,7 @@ export function callLater<R>(
   done: (outcome: Outcome<R>) => void,
 ): void {
   const { files, kernel } = program();
+  reportKernelFile(call.target);
   const store = storeFor(call);
   const after = (delay: Micros, action: () => void): void => {
     kernel.after(delay, () => (store.isReachedBy(kernel) ? action() : after(RETRY_MICROS, action)), owner);
