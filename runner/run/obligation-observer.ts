@@ -1,6 +1,7 @@
 import { isPlannedOperation } from '../../sim/consensus/operations.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { formatDuration } from '../../sim/index.ts';
+import type { AcceptanceResult } from '../../sim/checks/property/acceptance-result.ts';
 import type {
   Fault,
   FaultPlan,
@@ -25,12 +26,16 @@ const CAUSES = {
 
 /** Returns the observer that records which of its obligations a run meets. A violation makes them irrelevant. */
 export function obligationObserver<T extends ProcessTypes>(
-  { expected = [], faults, operations = [] }: Omit<Obligations, 'required'>,
+  { expected = [], faults, operations = [], acceptance = [] }: Omit<Obligations, 'required'>,
   { plan, span }: { readonly plan: FaultPlan; readonly span: { readonly chaos: number } },
 ): RunObserver<T> {
   const watch = new FaultWatch();
   const unsent = new Set(operations);
   const requestWatch = { onPlannedRequest: (position: number) => void unsent.delete(position) };
+  const untried = new Set(acceptance);
+  const acceptanceWatch = {
+    onAcceptance: ({ kind, step }: AcceptanceResult) => void (kind === 'completed' && untried.delete(step)),
+  };
   function faultResults(): readonly ObligationResult[] {
     if (faults === undefined) return [];
     if (faults === 'some') {
@@ -50,6 +55,7 @@ export function obligationObserver<T extends ProcessTypes>(
     watches: [
       ...(faults === undefined ? [] : [() => watch]),
       ...(unsent.size === 0 ? [] : [() => requestWatch]),
+      ...(untried.size === 0 ? [] : [() => acceptanceWatch]),
     ],
     findings(result) {
       if (result.violation !== null) return {};
@@ -57,6 +63,7 @@ export function obligationObserver<T extends ProcessTypes>(
         ...expected.map((id) => propertyResult(id, result)),
         ...faultResults(),
         ...operations.flatMap((position) => operationResult(plan.requests[position], !unsent.has(position))),
+        ...[...new Set(acceptance)].map((step) => acceptanceResult(step, !untried.has(step))),
         ...stepResults(result),
       ];
       return obligations.length === 0 ? {} : { obligations };
@@ -104,6 +111,11 @@ function operationResult(request: TimedRequest | undefined, isMet: boolean): rea
   const { '@operation': kind, member = request.node } = request.body;
   const reason = 'because it was never sent: no node fitted it, or its moment never came';
   return [{ id: `the operation at ${formatDuration(request.at)} (${kind} ${member})`, isMet, reason }];
+}
+
+function acceptanceResult(step: string, isMet: boolean): ObligationResult {
+  const reason = 'because the state of the cluster or its settings did not allow it';
+  return { id: `the step ${step} of the acceptance phase`, isMet, reason };
 }
 
 /** A waived property either had nothing to inspect, or is reported as undecided anyway. */

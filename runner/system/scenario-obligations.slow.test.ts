@@ -48,3 +48,15 @@ it('a documented property that the configuration rules out is undecided', async 
     expect.stringMatching(/^converges-in-3s, because it does not apply with .*base_timeout/),
   ]);
 });
+
+it.each([
+  ['join', 4],
+  ['serve', 0],
+])(
+  'a cluster without a spare whose scenario lists the acceptance step %s exits with %i',
+  async (step, code) => {
+    write('brief.yaml', `${BRIEF}acceptance: [${step}]`);
+    expect(await run('--scenario', './brief.yaml', '--seed', '1', '--require-complete')).toBe(code);
+    expect(sandbox.stdout.includes(`the step ${step} of the acceptance phase`)).toBe(code === 4);
+  },
+);

@@ -50,6 +50,9 @@ export function scenarioObligations(
   );
   const stated = isOwn('faults') ? listed(scenario, 'faults', 'fault') : new Set();
   const operations = listed(scenario, 'operations', 'body');
+  // A shrunk scenario lists what its seed has drawn, which a correct cluster may have to skip.
+  const acceptance: unknown =
+    isOwn('acceptance') && !scenario.shrunkWith && Reflect.get(scenario, 'acceptance');
   const scope = form.scopeOf?.(scenario);
   // What a gate draws can replace the system's faults.
   const definition = scope && source === 'drawn' ? { ...scope, generatesFaults: false } : scope;
@@ -66,6 +69,7 @@ export function scenarioObligations(
       ...(operations.size > 0 && {
         operations: plan.requests.flatMap(({ body }, position) => (operations.has(body) ? [position] : [])),
       }),
+      ...(Array.isArray(acceptance) && acceptance.length > 0 && { acceptance: acceptance as string[] }),
     }),
   };
 }

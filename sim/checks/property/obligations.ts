@@ -14,6 +14,8 @@ export interface Obligations {
   readonly faults?: readonly number[] | 'some';
   /** The positions among the plan's requests of the stated operations, which must be sent. Default: none. */
   readonly operations?: readonly number[];
+  /** The listed steps of the acceptance phase, which must be completed. Default: none. */
+  readonly acceptance?: readonly string[];
   /** How much of the system's definition the run follows. Absent if the definition imposes nothing, as on a kept test. */
   readonly definition?: DefinitionScope;
 }
