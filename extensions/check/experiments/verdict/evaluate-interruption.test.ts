@@ -94,6 +94,16 @@ it.each<[string, Case, string[]]>([
   [
     'half of a transfer that the retry completes',
     { ...notDone, seen: failed([moved('from', -5)]) },
+    ['doubtful half-done'],
+  ],
+  [
+    'a write without its mail, which no transaction could hold and the retry sends',
+    {
+      once: [moved('from', -5), mail(1)],
+      twice: [moved('from', -10), mail(2)],
+      seen: failed([moved('from', -5)]),
+      retried: retry(200, [moved('from', -5), mail(1)]),
+    },
     ['minor half-done'],
   ],
   [
@@ -248,7 +258,7 @@ it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
   ).toBe(expected);
 });
 
-it('takes a spent token for minor, if the request has presented it and nothing else has changed', () => {
+it('doubts a spent token, if the request has presented it and nothing else has changed', () => {
   const secret = 'f'.repeat(32);
   const spent = { ...token, removed: [{ id: 1, secret }] };
   const done = outcome({ A: 200 }, [spent, moved('to', 5)]);
@@ -262,7 +272,7 @@ it('takes a spent token for minor, if the request has presented it and nothing e
     }).map(format);
   };
   expect({ presented: harmWith(`{"token":"${secret}"}`), notPresented: harmWith('{}') }).toEqual({
-    presented: ['minor half-done'],
+    presented: ['doubtful half-done'],
     notPresented: ['major half-done'],
   });
 });

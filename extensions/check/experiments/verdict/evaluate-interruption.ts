@@ -143,6 +143,7 @@ export function evaluateInterruption(
     !isFailed && major.every((each) => each.kind === 'missing rows' && roles.isUnreadRecord(each));
   // The request has been done, and has failed only while it counted or wrote its log.
   const isDone = (): boolean => significant(differencesOf(seen, done)).length === 0;
+  const hasSpentToken = isFailed && !isRetryServed && hasOnlySpentToken(subjects.A.request, outcome);
   const isMinor =
     isHealed ||
     isResent ||
@@ -150,7 +151,7 @@ export function evaluateInterruption(
     isOptional() ||
     (!isFailed || isRetryServed
       ? isOnlyMail || areHarmlessLeftovers(major, after, [done])
-      : (isOnlyMail && fault.kind !== 'break-before') || hasOnlySpentToken(subjects.A.request, outcome));
+      : (isOnlyMail && fault.kind !== 'break-before') || hasSpentToken);
   const losesMail =
     isOnlyMail && isRetryServed && !isHealed && major.some(({ kind }) => kind === 'missing rows');
   // A key that should have been deleted or changed may be a session or a lock, and not a cache entry.
@@ -159,8 +160,17 @@ export function evaluateInterruption(
     (each.kind === 'not deleted' || each.kind === 'value') &&
     !roles.isCounter(each) &&
     !isMiddleware(each);
+  // The data stay half done unless the client retries, although one transaction could hold all of them.
+  const needsRetry =
+    isHealed &&
+    major.length > 0 &&
+    significant(differencesOf(seen, new Map())).some((each) => !isMiddleware(each)) &&
+    differencesOf(done, new Map()).every((each) => each.data === 'sql' || isMiddleware(each));
   const isDoubtful =
-    losesMail || (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(isStale)));
+    losesMail ||
+    hasSpentToken ||
+    needsRetry ||
+    (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(isStale)));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);

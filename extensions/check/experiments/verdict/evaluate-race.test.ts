@@ -350,13 +350,8 @@ it.each([
   },
 );
 
-it.each([
-  ['a new token', { token: 'e'.repeat(40) }, true],
-  ['only an id', { id: 'e'.repeat(40) }, undefined],
-])('judges a double click whose responses have %s', (_name, fields, isDoubtful) => {
-  const body = JSON.stringify(fields);
-  const seen = outcome(BOTH, [paid], { bodies: { A: body, B: body } });
-  expect(evaluate({ ...claimed, seen })?.isDoubtful).toBe(isDoubtful);
+it('doubts a double click in which both requests succeed', () => {
+  expect(evaluate({ ...claimed, seen: outcome(BOTH, [paid]) })).toMatchObject({ harm: 0, isDoubtful: true });
 });
 
 it('doubts a race in which the refused request has sent a mail too', () => {

@@ -16,7 +16,6 @@ import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from 
 import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
 import { fieldOf, findSharedField } from './responses.ts';
-import { haveBothGotToken } from './tokens.ts';
 
 const BOTH: readonly ActorName[] = ['A', 'B'];
 const CREATED = 201;
@@ -91,14 +90,14 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   if (nearest === undefined) return null;
   const { all, major, alone } = nearest;
   if (major.length === 0 && !nearest.agrees) {
-    const harm =
-      refused.length === 0 && promisesBoth(evidence, outcome) && !isAboutIgnoredData(evidence, race)
-        ? HARM.bothSucceed
-        : HARM.minor;
+    // What a DELETE wanted is gone anyway.
+    const promisesTwice =
+      refused.length === 0 &&
+      BOTH.every((name) => subjects[name].request.method !== 'DELETE') &&
+      !isAboutIgnoredData(evidence, race);
+    const harm = promisesTwice && !isDoubleClick(evidence, outcome) ? HARM.bothSucceed : HARM.minor;
     const finding = raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
-    return refused.length === 0 && haveBothGotToken(subjects.A.request, outcome)
-      ? doubtful(finding)
-      : finding;
+    return promisesTwice ? doubtful(finding) : finding;
   }
   const ofResponses = major.length === 0 ? evaluateResponses(evidence, race) : null;
   if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
@@ -191,16 +190,12 @@ function doubtful(finding: CheckFinding): CheckFinding {
   return finding.harm === HARM.minor ? { ...finding, isDoubtful: true } : finding;
 }
 
-/**
- * The data are as if one request had been refused, but both have succeeded. That is harmless only if one client has
- * sent the same request twice, or if what they wanted is gone anyway.
- */
-function promisesBoth({ subjects: { A, B } }: Evidence, { statuses }: Outcome): boolean {
+/** Whether one client has sent the same request twice. Only the user knows whether a second success then does harm. */
+function isDoubleClick({ subjects: { A, B } }: Evidence, { statuses }: Outcome): boolean {
   const [a, b] = [A.request, B.request];
-  if (a.method === 'DELETE' || b.method === 'DELETE') return false;
   // Without credentials, the same request may come from two users. That matters if something was created for each.
   const mayBeTwoUsers = userOf(a) === '' && statuses.A === CREATED;
-  return mayBeTwoUsers || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
+  return !mayBeTwoUsers && userOf(a) === userOf(b) && a.path === b.path && a.body === b.body;
 }
 
 /**

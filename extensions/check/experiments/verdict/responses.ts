@@ -3,7 +3,7 @@ import { excerpt, firstDifference } from './format-values.ts';
 import { parseTime } from './times.ts';
 
 /** The leaves of a JSON body by their paths, as JSON. Another body has none. */
-export function leavesOf(body = ''): ReadonlyMap<string, string> {
+function leavesOf(body = ''): ReadonlyMap<string, string> {
   const leaves = new Map<string, string>();
   const visit = (value: unknown, path: string): void => {
     if (typeof value === 'object' && value !== null)
@@ -36,7 +36,7 @@ export function findSharedField(outcome: Outcome, orders: readonly Outcome[]): s
 }
 
 /** Matches the path of a field that holds an id. */
-export const ID_FIELD = /(?:(?:^|[._])(?:uu)?id|Id)$/;
+const ID_FIELD = /(?:(?:^|[._])(?:uu)?id|Id)$/;
 const ISO_TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+/g;
 
 /** Removes from a body the times and the ids, which differ in each experiment. An id may recur in a link. */

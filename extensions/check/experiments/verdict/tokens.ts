@@ -3,7 +3,6 @@ import type { Outcome } from '../lab/experiment.ts';
 import type { Row } from '../state/store.ts';
 import type { Difference } from './differences.ts';
 import { toSnakeCase } from './names.ts';
-import { ID_FIELD, leavesOf } from './responses.ts';
 
 /** A random token is at least this long. */
 const MIN_TOKEN_LENGTH = 24;
@@ -15,15 +14,6 @@ const NUMBER_COLUMN = /(?:^|_)(?:id|at|on|ttl|v|version|time|expires|expiry|expi
 
 const looksLikeToken = (value: unknown): value is string =>
   typeof value === 'string' && /^[\w.+/=-]+$/.test(value) && value.length >= MIN_TOKEN_LENGTH;
-
-/** Whether both clients have got a token that they had not sent, as from two successful uses of a one-time code. */
-export function haveBothGotToken({ path, body }: StepRequest, { bodies }: Outcome): boolean {
-  const isNewToken = ([field, json]: [string, string]): boolean => {
-    const value: unknown = JSON.parse(json);
-    return !ID_FIELD.test(field) && looksLikeToken(value) && !`${path} ${body}`.includes(value);
-  };
-  return [bodies.A, bodies.B].every((each) => [...leavesOf(each)].some(isNewToken));
-}
 
 /** Whether a request has only deleted the token that it presented. Its client has got an error, and can ask for a new token. */
 export function hasOnlySpentToken({ method, path, body }: StepRequest, { changes }: Outcome): boolean {
