@@ -32,6 +32,7 @@ function shortened(command: string, { seeds = 2 }: PagePlan): string {
     .replace(/(?<=--seeds 1\.\.)\d+/, (last) => String(Math.min(Number(last), seeds)))
     .replace(/--shard \S+/, '--shard 1/1')
     .replace(/--for \S+/, '--for 10s')
+    .replace(/(?<=--scenario \S+ )--for 10s/, '--for 10m --seeds 1..10')
     .replace(/(?<!--seeds.*)--vary(?!.*--seeds)/, `--seeds 1..${seeds} --vary`)
     .replace(/(?<!(?:replay|why) .*)--mutant|--system \.\/leader-online/, '--shrink-for 10s $&');
 }
