@@ -5,7 +5,6 @@ import { signal } from '../shared/real-process.ts';
 import type { Backend } from './backend.ts';
 import type { DatabaseData } from './database-data.ts';
 import { MENTIONS_KEEP_ALIVE, setKeepAlive } from './keep-alive-settings.ts';
-import { noteRecoveryConflict } from './replication/recovery-conflict.ts';
 import type { Responder } from './responder.ts';
 import { serverTime } from './server-environment.ts';
 import { waitUntilIdle } from './session-processes.ts';
@@ -97,7 +96,6 @@ export class ResponseRelay {
       this.onCommit();
     const messages = session.backend?.take() ?? [];
     this.data.changes.onResponse(session, statements, messages);
-    noteRecoveryConflict(messages);
     this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
     const { client } = session;
@@ -130,8 +128,6 @@ export class ResponseRelay {
 
   /** Forwards the last messages of a backend that has closed, after which the client's connection ends. */
   forwardLastMessages(session: Session): void {
-    const messages = session.backend?.take() ?? [];
-    noteRecoveryConflict(messages);
-    this.responder.send(session, messages);
+    this.responder.send(session, session.backend?.take() ?? []);
   }
 }

@@ -76,8 +76,6 @@ export class Server {
   /** Whether a client's session has written WAL, after which `provideDatabase` renames nothing. */
   private hasWritten = false;
   isStandby: boolean;
-  /** The pid of a standby's startup process, which replays the log, or null until it is known. */
-  startupPid: number | null = null;
   /**
    * Users that only a standby's clients have named. A standby cannot create roles, so they log in as
    * `postgres`.

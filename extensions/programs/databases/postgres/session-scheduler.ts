@@ -204,6 +204,13 @@ export class SessionScheduler {
     return true;
   }
 
+  /** Whether all sessions that are not stopped have reacted to the signals of other processes. */
+  haveHandledSignals(): boolean {
+    return processesOf(this.data.server, this.sessions).every(
+      ({ session, state }) => session.waitsSince !== null || state.isIdle,
+    );
+  }
+
   /**
    * Forwards the messages that idle sessions receive, such as notifications and termination errors, and
    * removes closed sessions.

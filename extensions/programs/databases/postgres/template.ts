@@ -78,11 +78,8 @@ const REMOVE_RELCACHE_INIT_FILES = 'find "$name" -name pg_internal.init -exec rm
 
 /** The suffix of the server names in a cluster. Only these servers write the more detailed WAL. */
 const REPLICATED = '-replicated';
-/**
- * Server options for replication. A standby cancels a conflicting query at once, because its grace period
- * would pass in real time.
- */
-const REPLICATION = '-c wal_level=replica -c max_standby_archive_delay=0 -c wal_keep_size=1GB';
+/** Server options for replication. */
+const REPLICATION = '-c wal_level=replica -c wal_keep_size=1GB';
 const MARK_STANDBY = `case $name in ${STANDBY}*) : >"$name/standby.signal" ;; esac`;
 
 /**

@@ -4,6 +4,7 @@ import type { DatabaseMachine } from '../machine.ts';
 import type { Server } from '../server.ts';
 import { WatchedState } from '../watched-state.ts';
 import { Cluster, standbysOf } from './cluster.ts';
+import { LogReplay } from './log-replay.ts';
 import type { StandbySettings } from './options.ts';
 import { Primary } from './primary.ts';
 import { Standby } from './standby.ts';
@@ -15,7 +16,7 @@ export class Membership implements ServerSource {
   private readonly name: string;
   /** The standby's settings, or null for the primary. */
   private readonly settings: StandbySettings | null;
-  private readonly progress: StandbyProgress = { received: 0, replayed: 0 };
+  private readonly progress: StandbyProgress;
   private isPromoted: boolean;
   /** The invariants of the primary, for a standby that has replaced it. */
   private readonly inherited: WatchedState;
@@ -24,6 +25,7 @@ export class Membership implements ServerSource {
     this.cluster = cluster;
     this.name = name;
     this.settings = settings;
+    this.progress = { received: 0, replay: new LogReplay(cluster.wal) };
     this.isPromoted = cluster.promoted === name;
     this.inherited = new WatchedState({ ...cluster.watched, state: null });
   }

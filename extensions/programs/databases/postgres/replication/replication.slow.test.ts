@@ -1,46 +1,13 @@
 import { expect, it } from 'vitest';
-import { program } from '../../../runtime/program.ts';
-import type { ScriptWorld } from '../../../script/script-world.ts';
-import { simulate } from '../../../script/simulate.ts';
-import { postgres } from '../postgres.ts';
-import type { PostgresReplicaOptions } from './options.ts';
+import { orders, withStandby } from '../testing/with-standby.ts';
 
-const client = program('../testing/client.mjs');
-const db = postgres({
-  replicas: true,
-  invariants: { 'no order is negative': 'select * from orders where id < 0' },
-});
-
-type Query = (host: string, sql: string) => Promise<unknown>;
-
-function withStandby(
-  options: PostgresReplicaOptions,
-  script: (query: Query, world: ScriptWorld) => Promise<void>,
-) {
-  return simulate(1, async (world) => {
-    await world.start('db', db);
-    await world.start('replica', postgres({ replicaOf: 'db', ...options }));
-    await world.start('client', client);
-    const query: Query = (host, sql) => world.call('client', 'inSession', `postgres://${host}/shop`, sql);
-    await query('ann@db', 'create table orders (id int); insert into orders values (1)');
-    await world.sleep('6s');
-    await script(query, world);
-  });
-}
-
-const orders = (...ids: number[]) => ids.map((id) => ({ id }));
-
-it('a standby lags behind the primary, rejects writes, cancels queries that conflict with replay, and keeps replicating through crashes', () =>
+it('a standby lags behind the primary, rejects writes, and keeps replicating through crashes', () =>
   withStandby({ lag: '5s' }, async (query, world) => {
     expect(await query('bob@replica', 'insert into orders values (2)')).toBe('25006');
     await query('ann@db', 'insert into orders values (2)');
     expect(await query('bob@replica', 'table orders')).toEqual(orders(1));
     await world.sleep('6s');
     expect(await query('bob@replica', 'table orders')).toEqual(orders(1, 2));
-
-    const sleeping = query('bob@replica', 'select pg_sleep(60) from orders');
-    await query('ann@db', 'alter table orders add note text; alter table orders drop note');
-    expect(await sleeping).toBe('40001');
 
     for (const node of ['db', 'replica']) {
       await world.crash(node);
@@ -61,6 +28,23 @@ it('keeps the connection of a conflicting query, however long its cancellation t
     await query('ann@db', 'truncate orders');
     expect(await sleeping).toBe('40001');
     expect(await query('bob@replica', 'select pg_backend_pid()')).toEqual(session);
+  }));
+
+it('lets a short query finish that conflicts with the log, and then replays the log', () =>
+  withStandby({}, async (query, world) => {
+    const reading = query('bob@replica', 'select id from orders, pg_sleep(3)');
+    await world.sleep('1s');
+    await query('ann@db', 'truncate orders');
+    expect(await reading).toEqual(orders(1));
+    expect(await query('bob@replica', 'table orders')).toEqual([]);
+  }));
+
+it('holds back the replay of a vacuum for a transaction that needs the old rows', () =>
+  withStandby({}, async (query, world) => {
+    await query('bob@replica', 'begin isolation level repeatable read; select 1');
+    for (const sql of ['update orders set id = 2', 'vacuum orders']) await query('ann@db', sql);
+    await world.sleep('2s');
+    expect(await query('bob@replica', 'table orders')).toEqual(orders(1));
   }));
 
 it.each([

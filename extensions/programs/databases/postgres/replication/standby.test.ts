@@ -8,6 +8,8 @@ import { inlineProgram } from '../../../testing/inline-program.ts';
 import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { RealTasks } from '../../shared/real-tasks.ts';
 import { REPLICATION_PORT, onPositions } from './cluster.ts';
+import { LogReplay } from './log-replay.ts';
+import type { ReplicationRole } from './role.ts';
 import { Standby } from './standby.ts';
 
 /** Starts a standby with a mock server. Its primary responds to each heartbeat with `position`, unless that is null. */
@@ -27,13 +29,12 @@ async function started(world: ScriptWorld, settings: object, position: number | 
     'db',
     inlineProgram(() => new Listener(accept).listen(REPLICATION_PORT)),
   );
-  const states: object[] = [];
   const server = {
     folder: temporaryProject({}),
     query: vi.fn(() => '2'),
     promote: vi.fn(),
     deadline: () => ({ check: vi.fn() }),
-    machine: { signal: vi.fn(), process: () => states.shift() ?? { isIdle: true } },
+    machine: { set: vi.fn(), signal: vi.fn(), process: () => ({ isIdle: true }) },
   };
   const copied: number[][] = [];
   const cluster = {
@@ -41,11 +42,19 @@ async function started(world: ScriptWorld, settings: object, position: number | 
     hasData: position !== null,
     wal: { end: 0, copyTo: (_folder: string, ...range: number[]) => copied.push(range) },
   };
-  const [resumeNext, promotedAfter] = [vi.fn(), [] as number[]];
+  const promotedAfter: number[] = [];
   await world.start(
     'replica',
     inlineProgram((program) => {
       const [tasks, start] = [new RealTasks(program), program.kernel.now];
+      const machine = {
+        role: null as ReplicationRole | null,
+        sessions: { haveHandledSignals: () => true },
+        settle: async () => {
+          while (await machine.role?.advanceReplay?.(server));
+        },
+        enqueue: (work: () => Promise<void>) => tasks.add(() => work().then(machine.settle)),
+      };
       new Standby({
         cluster,
         program,
@@ -56,29 +65,27 @@ async function started(world: ScriptWorld, settings: object, position: number | 
           failoverAfter: null,
           ...settings,
         },
-        machine: { enqueue: tasks.add.bind(tasks), resumeNext },
+        machine,
         data: { serverFor: () => server },
-        progress: { received: 0, replayed: 0 },
+        progress: { received: 0, replay: new LogReplay(cluster.wal) },
         onPromotion: () => promotedAfter.push((program.kernel.now - start) / SECOND),
       }).follow();
       return {};
     }),
   );
-  return { primary, server, states, cluster, copied, resumeNext, promotedAfter };
+  return { primary, server, cluster, copied, promotedAfter };
 }
 
-it('replays each part of the log once, resumes conflicting sessions, and reconnects to a silent primary', () =>
+it('replays each part of the log once, and reconnects to a silent primary', () =>
   simulate(1, async (world) => {
-    const { primary, server, states, copied, resumeNext } = await started(world, {}, 10);
+    const { primary, server, copied } = await started(world, {}, 10);
     await world.sleep('10s');
-    states.push({ isIdle: false }, { isIdle: true, waitsFor: 'others' }, { realPid: 0 });
     primary.position = 25;
     await world.sleep('2s');
     expect(copied).toEqual([
       [0, 10],
       [10, 25],
     ]);
-    expect(resumeNext.mock.calls).toEqual([[3], [1]]);
     expect(server.query).toHaveBeenCalledTimes(1);
     expect(primary.connections).toBe(1);
     // There are two heartbeats a second, and an acknowledgement for each new position.

@@ -1,6 +1,3 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '../../../node/net/net.ts';
 import type { Socket } from '../../../node/net/socket.ts';
 import { log } from '../../../runtime/log.ts';
@@ -8,25 +5,20 @@ import { moveAddress } from '../../../os/tcp/addresses.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { DatabaseData } from '../database-data.ts';
 import type { DatabaseMachine } from '../machine.ts';
-import type { Server } from '../server.ts';
 import { REPLICATION_PORT, onPositions } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
+import type { LogReplay } from './log-replay.ts';
 import type { StandbySettings } from './options.ts';
 
 const HEARTBEAT_MICROS = 500_000;
 /** The number of missed heartbeats after which the standby reconnects. */
 const RECONNECT_AFTER = 4;
 
-/**
- * The number of pending signals that indicates a recovery conflict. The startup process repeats its signal to
- * the sessions of a dropped database, whereas a released lock signals once.
- */
-const CONFLICT_SIGNALS = 3;
-
-/** The WAL positions that a standby has received and replayed. They survive crashes. */
+/** What a standby keeps through crashes. */
 export interface StandbyProgress {
+  /** The WAL position that it has received. */
   received: number;
-  replayed: number;
+  readonly replay: LogReplay;
 }
 
 interface StandbyOptions {
@@ -55,6 +47,11 @@ export class Standby {
   }
 
   follow(): void {
+    const { machine, program, progress } = this.options;
+    machine.role = {
+      advanceReplay: (server) => progress.replay.advance(server, machine.sessions, program),
+      nextDue: () => progress.replay.nextDue(program),
+    };
     this.replayLater(0);
     this.heartbeat();
   }
@@ -79,9 +76,15 @@ export class Standby {
   }
 
   private heartbeat(): void {
-    const { cluster, settings, program } = this.options;
+    const { cluster, settings, machine } = this.options;
     const isPrimaryLost = this.missedHeartbeats * HEARTBEAT_MICROS >= (settings.failoverAfter ?? Infinity);
-    if (cluster.promoted === null && isPrimaryLost && this.reachesMajority) this.promote();
+    if (cluster.promoted === null && isPrimaryLost && this.reachesMajority)
+      machine.enqueue(() => this.promote().then(() => this.sendHeartbeat()));
+    else this.sendHeartbeat();
+  }
+
+  private sendHeartbeat(): void {
+    const { cluster, program } = this.options;
     if (cluster.promoted !== null) return void this.socket.destroy();
     this.missedHeartbeats += 1;
     if (this.socket.destroyed || this.missedHeartbeats % RECONNECT_AFTER === 0) {
@@ -110,38 +113,20 @@ export class Standby {
     kernel.after(this.replaysAt - kernel.now, () => machine.enqueue(() => this.replay(received)));
   }
 
+  /** Makes the log up to `position` due. The machine replays it before the current task ends. */
   private async replay(position: number): Promise<void> {
-    const { cluster, data, progress } = this.options;
-    if (position <= progress.replayed) return;
-    const server = await data.serverFor('postgres', 'postgres');
-    cluster.wal.copyTo(server.folder, progress.replayed, position);
-    progress.replayed = position;
-    await this.recover(server);
+    const { data, progress } = this.options;
+    if (progress.replay.add(position)) await data.serverFor('postgres', 'postgres');
   }
 
-  /**
-   * Wakes the standby's startup process, which replays the write-ahead log, and waits until it has nothing
-   * left to replay.
-   */
-  private async recover(server: Server): Promise<void> {
-    const { machine } = this.options;
-    server.startupPid ??= Number(
-      await server.query(`select pid from pg_stat_activity where backend_type = 'startup'`),
-    );
-    const pid = server.startupPid;
-    server.machine.signal(pid, 'SIGUSR2');
-    for (const deadline = server.deadline('has not replayed its log'); ; deadline.check()) {
-      const { realPid, isIdle, waitsFor } = server.machine.process(pid);
-      if (realPid === 0 || (isIdle && waitsFor !== 'others')) return;
-      // A session that the startup process has cancelled may be stopped while it sleeps or waits for a lock.
-      await machine.resumeNext(isIdle ? 1 : CONFLICT_SIGNALS);
-      await sleep(1);
-    }
-  }
-
-  private promote(): void {
+  /** Replaces the primary, unless a recovery conflict still holds back a part of the received log. */
+  private async promote(): Promise<void> {
     const { cluster, settings, program, machine, data, progress, onPromotion } = this.options;
     const { kernel } = program;
+    const server = cluster.hasData ? await data.serverFor('postgres', 'postgres') : null;
+    await this.replay(progress.received);
+    if (server !== null) await machine.settle(server);
+    if (progress.replay.isBlocked || cluster.promoted !== null) return;
     cluster.promoted = program.name;
     const lost = cluster.wal.end - progress.received;
     log(
@@ -149,14 +134,7 @@ export class Standby {
       `promoted in place of ${settings.replicaOf}${lost > 0 ? `, without its last ${lost} bytes of WAL` : ''}`,
     );
     moveAddress(kernel, kernel.nodes.indexOf(settings.replicaOf));
-    machine.enqueue(async () => {
-      if (cluster.hasData) {
-        const server = await data.serverFor('postgres', 'postgres');
-        await this.replay(progress.received);
-        writeFileSync(join(server.folder, 'promote'), '');
-        await server.promote(() => this.recover(server));
-      }
-      onPromotion();
-    });
+    if (server !== null) await progress.replay.promote(server, machine.sessions);
+    onPromotion();
   }
 }
