@@ -95,3 +95,13 @@ it('ships nothing after its log has diverged, and disconnects its clients after 
   expect(send).not.toHaveBeenCalled();
   expect(client.state).toBe('destroyed');
 });
+
+it('disconnects a client whose connection arrives after the failover', async () => {
+  const { program, cluster, primary } = started();
+  cluster.promoted = 'ann';
+  await program.advance(500_000);
+  const client = new MockSocket();
+  primary.accept(client);
+  await program.advance(500_000);
+  expect(client.state).toBe('destroyed');
+});

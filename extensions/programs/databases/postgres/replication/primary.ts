@@ -52,6 +52,9 @@ export class Primary implements ReplicationRole {
 
   accept(socket: Socket): void {
     this.clients.add(socket.on('close', () => this.clients.delete(socket)));
+    // A handshake that began before the failover can complete long after it.
+    if (this.cluster.promoted !== null)
+      this.program.kernel.after(FENCE_CHECK_MICROS, () => this.checkFence());
   }
 
   async afterRound(server: Server): Promise<void> {
