@@ -116,29 +116,7 @@ const failingAfterRestart = (code: string) =>
 
 const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1);`);
 
-const OPERATION = { responses: { 200: { description: 'done' } } };
-const PARCELS = {
-  openapi: '3.0.0',
-  paths: { '/parcels': { post: OPERATION, get: OPERATION }, '/rates': { get: OPERATION } },
-};
-const booking = (read: string) =>
-  server(`await fetch('http://api/${read}'); await fetch('http://api/parcels', { method: 'POST' })`);
-const withParcels = (options = '') =>
-  `...serviceOf(program('./app.mjs'), { api: httpService({ openapi: './api.json', faults: [], ${options} }) })`;
-
 const OMISSIONS: Record<string, Case> = {
-  'a read of what an OpenAPI mock has forgotten, unlike another read': {
-    wrong: withParcels(),
-    files: { 'api.json': PARCELS, 'app.mjs': booking('parcels') },
-    rightFiles: { 'app.mjs': booking('rates') },
-    says: 'GET /parcels of api, because its response does not show the earlier write',
-  },
-  'such a read, unless a route serves it': {
-    wrong: withParcels(),
-    right: withParcels("routes: { 'GET /parcels': ({ state }) => ({ body: state.calls }) }"),
-    files: { 'api.json': PARCELS, 'app.mjs': booking('parcels') },
-    says: 'does not show the earlier write',
-  },
   'a recovery that takes hours, unlike one that waits for a lease': {
     wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
     files: { 'app.mjs': leased(720) },

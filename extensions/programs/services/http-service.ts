@@ -8,7 +8,7 @@ import { pathOf } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../runtime/program.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
-import { loadOpenApi } from './openapi/operations.ts';
+import { besideOpenApi, loadOpenApi } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
 import { Router } from './routes.ts';
 import type { Routes, ServiceAnswer } from './routes.ts';
@@ -140,7 +140,7 @@ export function serviceNode<State extends object>(
     definition = {
       ...definition,
       state: { calls: [], ...definition.state },
-      router: new Router(routes, described.routes as Routes<object>),
+      router: new Router(besideOpenApi(routes), described.routes as Routes<object>),
       ...(idempotencyKey === undefined && { keyHeader: described.keyHeader }),
       refusal: options.refusal ?? ((refusal) => described.refusal(refusal.status) ?? defaultRefusal(refusal)),
     };

@@ -16,6 +16,9 @@ export class NotSimulated extends Error {
 /** Thrown for an operation that such a mock lacks. The real API may have it, so an error response would blame the program. */
 export class UnknownOperation extends Error {}
 
+/** Thrown for a request whose response a mock cannot know. The message follows the request in a sentence. */
+export class UnknownResponse extends Error {}
+
 /** Options of the mocks of particular APIs. */
 export interface IgnoreOptions {
   /** Parameters that the mock does not implement, and that it accepts without effect instead of ending the run. Default: none. */

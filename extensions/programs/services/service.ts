@@ -8,7 +8,7 @@ import { serializeResponse, parseBody } from './content.ts';
 import type { SerializedResponse } from './content.ts';
 import { ServiceFaults, REQUEST_FAULTS, isRecovering, trace } from './service-faults.ts';
 import type { ServiceFault } from './service-faults.ts';
-import { NotSimulated, UnknownOperation } from './not-simulated.ts';
+import { NotSimulated, UnknownOperation, UnknownResponse } from './not-simulated.ts';
 import type { Route, Router, ServiceAnswer, ServiceRequest } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
@@ -280,21 +280,29 @@ function droppedWebhooks(node: string): ObligationResult {
   );
 }
 
-/** Calls a route handler, and ends the run if the request has an unimplemented parameter. */
+/** Calls a route handler, and ends the run if the mock does not simulate the request. */
 function callRoute<State>(route: Route<State>, name: string, request: ServiceRequest<State>): unknown {
   try {
     return route(request);
   } catch (error) {
-    if (!(error instanceof NotSimulated || error instanceof UnknownOperation)) throw error;
-    const message =
-      error instanceof UnknownOperation
-        ? `${program().name} gets ${name}, which is not simulated. If the real API has it, write the mock with httpService.`
-        : `${program().name} gets ${name} with the parameter ${shorten(error.message)}, which is not simulated. ` +
-          `If the real API has it and it does not matter here, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
-    const refusal = new ImpureProcessError('call', message, error);
+    const reason = refusalReason(error);
+    if (reason === null) throw error;
+    const refusal = new ImpureProcessError('call', `${program().name} gets ${name}${reason}`, error as Error);
     program().termination.failRun(refusal);
     throw refusal;
   }
+}
+
+/** Returns the text that follows the request in the message of a refusal, or null for any other error. */
+function refusalReason(error: unknown): string | null {
+  if (error instanceof UnknownResponse) return ` ${error.message}`;
+  if (error instanceof UnknownOperation)
+    return ', which is not simulated. If the real API has it, write the mock with httpService.';
+  if (!(error instanceof NotSimulated)) return null;
+  return (
+    ` with the parameter ${shorten(error.message)}, which is not simulated. ` +
+    `If the real API has it and it does not matter here, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`
+  );
 }
 
 function isRouteResponse(response: unknown): response is ServiceAnswer {

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { doubt } from '../../../../sim/checks/property/obligations.ts';
 import { recordObligation } from '../../properties/audit/node-obligations.ts';
 import { isRunning } from '../../runtime/current.ts';
@@ -9,6 +10,8 @@ import type { DescriptionNode } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
 import { asLastPage, withoutNextLink } from './pagination.ts';
 import { requestMismatch } from './request-mismatch.ts';
+import { forgetResources, readResource, writeResource } from './resources.ts';
+import type { MatchingRead, ResourceState } from './resources.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
@@ -34,7 +37,15 @@ export interface OpenApiDefinition {
   readonly refusal: (status: number) => ServiceAnswer | null;
 }
 
-const SAFE_METHODS = ['get', 'head', 'options', 'trace', 'query'];
+interface Operation {
+  readonly method: string;
+  readonly path: string;
+  readonly item: Pick<DescriptionNode, 'at'>;
+  readonly operation: DescriptionNode;
+}
+
+const READ_METHODS = ['get', 'head', 'query'];
+const SAFE_METHODS = [...READ_METHODS, 'options', 'trace'];
 const METHODS = [...SAFE_METHODS, 'post', 'put', 'patch', 'delete'];
 const PATH_ITEM_FIELDS = [
   ...METHODS,
@@ -60,7 +71,9 @@ export function loadOpenApi(file: string): OpenApiDefinition {
   const routes: Record<string, Route<OpenApiState>> = {};
   const keyHeaders = new Map<unknown, string>();
   const errorResponses = new Map<string, ServiceAnswer>();
-  for (const { method, path, item, operation } of operationsIn(root)) {
+  const operations = [...operationsIn(root)];
+  for (const described of operations) {
+    const { method, path, item, operation } = described;
     const responses = operation
       .at('responses')
       .fields()
@@ -71,8 +84,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     for (const [status, response] of responses)
       if (/^(429|5..|default)$/.test(status) && !errorResponses.has(status.toUpperCase()))
         errorResponses.set(status.toUpperCase(), exampleResponse(response.dereference()));
-    const [status, response] =
-      [/^2/, /^3/, /^default/, /./].flatMap((kind) => responses.filter(([name]) => kind.test(name)))[0] ?? [];
+    const [status, response] = successOf(operation) ?? [];
     const exampleResult = {
       ...(response !== undefined && exampleResponse(response.dereference())),
       status: Number(status?.replace(/XX/i, '00')) || 200,
@@ -82,26 +94,33 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     const parameters = [...item.at('parameters').items(), ...operation.at('parameters').items()].map(
       (parameter) => parameter.dereference(),
     );
-    const route: Route<OpenApiState> = (request) => {
-      const mismatch = requestMismatch(request, parameters, operation.at('requestBody'));
-      if (mismatch !== undefined && isRunning()) doubtRequest(name, mismatch);
-      if (!SAFE_METHODS.includes(method))
+    const read = matchingRead(described, operations);
+    const routeAt =
+      (line: string): Route<OpenApiState> =>
+      (request) => {
+        const mismatch = requestMismatch(request, parameters, operation.at('requestBody'));
+        if (mismatch !== undefined && isRunning()) doubtRequest(name, mismatch);
+        const respond = (base = exampleResult.body): unknown => fitExampleToRequest(base, request, path);
+        if (SAFE_METHODS.includes(method)) {
+          const stored = READ_METHODS.includes(method) ? readResource(request, line) : undefined;
+          return { ...exampleResult, body: method === 'get' && stored !== undefined ? stored : respond() };
+        }
+        const body = writeResource(request, read, respond);
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
-      else if (isRunning() && request.state.calls.some((call) => isRelated(call.path, request.path)))
-        doubtRead(name);
-      return { ...exampleResult, body: fitExampleToRequest(exampleResult.body, request, path) };
-    };
+        return { ...exampleResult, body };
+      };
     const key = parameters
       .filter((parameter) => parameter.at('in').value === 'header')
       .map((parameter) => parameter.at('name').text().toLowerCase())
       .find((header) => header.includes('idempotency'));
-    if (key !== undefined) keyHeaders.set(route, key);
     const [servers = []] = [operation, item, root]
       .map((part) => part.at('servers').items())
       .filter(({ length }) => length > 0);
     for (const { host, base } of servers.length === 0 ? [{ host: null, base: '' }] : servers.map(serverOf)) {
       if (host !== null) hosts.add(host);
-      routes[`${method.toUpperCase()} ${base}${path}`] = route;
+      const line = `${method.toUpperCase()} ${base}${path}`;
+      routes[line] = routeAt(line);
+      if (key !== undefined) keyHeaders.set(routes[line], key);
     }
   }
   if (Object.keys(routes).length === 0)
@@ -119,6 +138,18 @@ export function loadOpenApi(file: string): OpenApiDefinition {
   };
 }
 
+/** Wraps the user's routes, whose writes have an unknown effect on the resources that the mock has stored. */
+export function besideOpenApi<State>(routes: Routes<State>): Routes<State> {
+  const wrap =
+    (route: Route<State>): Route<State> =>
+    (request) => {
+      if (!SAFE_METHODS.includes(request.method.toLowerCase()))
+        forgetResources(request as ServiceRequest<ResourceState>);
+      return route(request);
+    };
+  return Object.fromEntries(Object.entries(routes).map(([line, route]) => [line, wrap(route)]));
+}
+
 /** The real API may be more lenient than its file, so the mock still serves such a request. */
 function doubtRequest(operation: string, mismatch: string): void {
   recordObligation((node) =>
@@ -130,20 +161,35 @@ function doubtRequest(operation: string, mismatch: string): void {
   );
 }
 
-/** Whether two paths name the same resource, or a collection and one of its items. */
-function isRelated(a: string, b: string): boolean {
-  return a === b || posix.dirname(a) === b || posix.dirname(b) === a;
+/** Returns the status and the description of an operation's most successful response. */
+function successOf(operation: DescriptionNode): readonly [string, DescriptionNode] | undefined {
+  const responses = operation.at('responses').fields();
+  return [/^2/, /^3/, /^default/, /^(?!x-)/].flatMap((kind) =>
+    responses.filter(([name]) => kind.test(name)),
+  )[0];
 }
 
-/** The file does not say what a write changes, so a read returns its example, whatever the real API would. */
-function doubtRead(operation: string): void {
-  recordObligation((node) =>
-    doubt(
-      `the operation ${operation} of ${node}`,
-      'because its response does not show the earlier write to that resource',
-      'Handle the operation in the option routes, where state.calls has the writes.',
-    ),
-  );
+/** Returns the schema of an operation's response as it is written, or undefined if it has none. */
+function responseSchema(operation: DescriptionNode): unknown {
+  const response = successOf(operation)?.[1].dereference();
+  return response && preferredContent(response)?.[1].dereference().at('schema').value;
+}
+
+/** Finds the read of what an operation creates or updates, provided that both respond with the same schema. */
+function matchingRead(write: Operation, operations: readonly Operation[]): MatchingRead | null {
+  const schema = ['post', 'put', 'patch'].includes(write.method)
+    ? responseSchema(write.operation)
+    : undefined;
+  if (schema === undefined) return null;
+  const pathOfRead = write.method === 'post' ? `${write.path.replace(/\/$/, '')}/` : write.path;
+  for (const { method, path, operation } of operations) {
+    if (method !== 'get' || !path.startsWith(pathOfRead)) continue;
+    const [, parameter] = /^\{([^{}]+)\}$/.exec(path.slice(pathOfRead.length)) ?? [];
+    const isRead = write.method === 'post' ? parameter !== undefined : path === write.path;
+    if (isRead && isDeepStrictEqual(responseSchema(operation), schema))
+      return parameter === undefined ? { kind: 'self' } : { kind: 'item', parameter };
+  }
+  return null;
 }
 
 function expectVersion(root: DescriptionNode): void {
@@ -155,9 +201,7 @@ function expectVersion(root: DescriptionNode): void {
     throw version.expectedError('a version from 3.0 on, and before 4');
 }
 
-function* operationsIn(
-  root: DescriptionNode,
-): Iterable<{ method: string; path: string; item: Pick<DescriptionNode, 'at'>; operation: DescriptionNode }> {
+function* operationsIn(root: DescriptionNode): Iterable<Operation> {
   for (const [path, given] of root.at('paths').fields()) {
     if (path.startsWith('x-')) continue;
     if (!path.startsWith('/')) throw given.programError(`a path starts with a slash, and '${path}' does not`);
@@ -205,7 +249,13 @@ function serverOf(server: DescriptionNode): { host: string | null; base: string 
   return { host: host ?? null, base: posix.resolve('/', base).replace(/\/$/, '') };
 }
 
-/** Builds the example response for a response object, preferring JSON to other media types. */
+/** Returns a response's media type with its description, preferring JSON to other types. */
+function preferredContent(response: DescriptionNode): readonly [string, DescriptionNode] | undefined {
+  const contents = response.at('content').fields();
+  return contents.find(([name]) => /json|^\*\/\*/.test(name)) ?? contents[0];
+}
+
+/** Builds the example response for a response object. */
 function exampleResponse(response: DescriptionNode): ServiceAnswer {
   response.fields();
   const headers: Record<string, string> = {};
@@ -217,8 +267,7 @@ function exampleResponse(response: DescriptionNode): ServiceAnswer {
     const text = /^link$/i.test(name) ? withoutNextLink(String(value)) : String(value);
     if (text !== undefined) headers[name] = text.trim();
   }
-  const contents = response.at('content').fields();
-  const [type, content] = contents.find(([name]) => /json|^\*\/\*/.test(name)) ?? contents[0] ?? [];
+  const [type, content] = preferredContent(response) ?? [];
   if (type === undefined || content === undefined) return { headers };
   const value = exampleOf(content);
   const isJson = /json|^\*\/\*/.test(type);
