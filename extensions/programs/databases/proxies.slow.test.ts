@@ -31,6 +31,17 @@ it('shares a server session between the clients of PgBouncer, and reconnects aft
     expect(await other(tenant)).toEqual([{ current_user: 'ann', tenant: null }]);
   }));
 
+it('lets every client log in to PgBouncer, which rejects a startup message in two parts', () =>
+  simulate(1, async (world) => {
+    await world.start('db', postgres());
+    await world.start('pool', pgbouncer({ to: 'db' }));
+    await world.start('client', program('./postgres/testing/client.mjs'));
+    const results = [];
+    for (let count = 0; count < 100; count += 1)
+      results.push(await world.call('client', 'query', 'postgres://ann@pool/shop', 'select 1 as one'));
+    expect(results).toEqual(Array(100).fill([{ one: 1 }]));
+  }));
+
 it('lets HAProxy balance requests, and remove a server while its health checks fail', () =>
   simulate(1, async (world) => {
     const web = program('./testing/web.mjs');

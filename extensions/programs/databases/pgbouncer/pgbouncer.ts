@@ -1,3 +1,4 @@
+import type { WholeWrites } from '../../os/tcp/connection-host.ts';
 import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { declareProtocol } from '../../calls/observed-transport.ts';
@@ -102,5 +103,7 @@ export function pgbouncer(options: PgbouncerOptions): ProgramProcess {
       () => undefined,
     ),
     isDatabase: true,
+    // PgBouncer closes a connection whose startup message arrives in two parts, which no real network causes.
+    ...({ needsWholeWrites: true } satisfies WholeWrites),
   };
 }

@@ -22,4 +22,11 @@ export interface ConnectionHost {
   settleLater(connection: Connection): void;
   /** Drops a broken connection: later segments for it are handled as for an unknown one. */
   forget(connection: Connection): void;
+  /** Whether a node's process has the mark {@link WholeWrites}. */
+  needsWholeWrites?(node: NodeIndex): boolean;
+}
+
+/** Marks the process of a server to which no write is split at random. */
+export interface WholeWrites {
+  readonly needsWholeWrites?: true;
 }

@@ -95,6 +95,10 @@ export class Connection implements Transport, SenderConnection {
     return this.link.isOwn(this.peer);
   }
 
+  get needsWholeWrites(): boolean {
+    return this.link.needsWholeWrites?.(this.peer) === true;
+  }
+
   get queued(): number {
     return this.sending.queued;
   }

@@ -5,8 +5,9 @@ import { recordReceipt, recordSender } from '../../runtime/labels/sending-lines.
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
+import { PLACEHOLDER_USER } from './transport.ts';
 import type { ConnectionUser } from './transport.ts';
-import type { ConnectionHost } from './connection-host.ts';
+import type { ConnectionHost, WholeWrites } from './connection-host.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 import { ANY_ADDRESS, Bindings, EVERYWHERE, PUBLIC } from './bindings.ts';
@@ -227,6 +228,10 @@ export class Ports implements ConnectionHost {
 
   private receiverFor({ port, address = PUBLIC, group }: Datagram): Receiver | undefined {
     return this.datagrams.serving(port, group === undefined ? address : ANY_ADDRESS);
+  }
+
+  needsWholeWrites(node: NodeIndex): boolean {
+    return (this.kernel.out.peer?.(node).process as WholeWrites | undefined)?.needsWholeWrites === true;
   }
 
   settleLater(connection: Connection): void {
@@ -488,13 +493,3 @@ export class Ports implements ConnectionHost {
     this.send(from, { kind: 'rst', connection: id, to });
   }
 }
-
-/** The placeholder user of a connection until the handshake completes and the listener takes over. */
-const PLACEHOLDER_USER: ConnectionUser = {
-  connected() {},
-  received: () => false,
-  ended() {},
-  drained() {},
-  failed() {},
-  hasRef: () => true,
-};

@@ -9,6 +9,8 @@ export interface SenderConnection {
   readonly now: Micros;
   /** Whether the connection is over loopback, where writes are not split at random. */
   readonly isLocal: boolean;
+  /** Whether the peer is a real server that rejects a message if a small write arrives in two parts. */
+  readonly needsWholeWrites?: boolean;
   after(delay: Micros, callback: () => void): Timer;
   /** A whole number from 0 to `max`, drawn from the seed. */
   random(max: number): number;
@@ -111,7 +113,11 @@ export class Sender {
     while (text.length > 0) {
       const maxLength = Math.min(text.length, this.maxSegmentBytes);
       // Programs that treat a chunk as a whole message are wrong, and rarely notice on a fast network.
-      const isSplit = !this.path.isLocal && maxLength > 1 && this.path.random(SPLIT_ONE_IN - 1) === 0;
+      const isSplit =
+        !this.path.isLocal &&
+        maxLength > 1 &&
+        this.path.random(SPLIT_ONE_IN - 1) === 0 &&
+        this.path.needsWholeWrites !== true;
       const length = isSplit ? 1 + this.path.random(maxLength - 2) : maxLength;
       const isPartOfFrame = isSplit && maxLength <= FRAME_BYTES;
       this.parts.push({

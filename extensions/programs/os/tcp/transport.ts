@@ -37,3 +37,13 @@ export interface Transport {
 
 /** The system error codes of a failed connection. */
 export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
+
+/** The placeholder user of a connection until the handshake completes and the listener takes over. */
+export const PLACEHOLDER_USER: ConnectionUser = {
+  connected() {},
+  received: () => false,
+  ended() {},
+  drained() {},
+  failed() {},
+  hasRef: () => true,
+};
