@@ -39,6 +39,8 @@ export interface DataDirectory {
   readonly database: string;
   /** Whether some sessions use asynchronous commit. */
   readonly usesAsyncCommit: boolean;
+  /** The roles to which row-level security applies as in production. Absent if that holds for any role. */
+  readonly knownRoles?: readonly string[] | undefined;
   /**
    * Whether the database has no fixed name yet. The first client that names a database other than `postgres`
    * then determines it.
@@ -67,6 +69,7 @@ export class Server {
    * clears it.
    */
   usesAsyncCommit: boolean;
+  readonly knownRoles: DataDirectory['knownRoles'];
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   /** The simulator's own session, opened on first use. Most runs need none. */
@@ -95,6 +98,7 @@ export class Server {
     this.database = data?.database ?? DEFAULT_DATABASE;
     this.usesAsyncCommit = data?.usesAsyncCommit ?? false;
     this.isUnnamed = data?.isUnnamed ?? false;
+    this.knownRoles = data?.knownRoles;
     this.isStandby = name.startsWith(STANDBY);
   }
 

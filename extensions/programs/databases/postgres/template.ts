@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
+import { ROLES_WITH_KNOWN_POLICIES } from './assumed-roles.ts';
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
 import type { TestServer } from '../shared/contents/test-server.ts';
@@ -243,12 +244,14 @@ export class Template {
     // connected.
     const database = await server.machine.withReservedPids(() => server.openAdminSession(server.database));
     for (const statement of ['analyze', 'vacuum freeze']) await database.query(statement);
+    const knownRoles = await database.query(ROLES_WITH_KNOWN_POLICIES);
     database.close();
     await server.shutDown();
     const templateData = {
       folder: data,
       database: server.database,
       usesAsyncCommit: false,
+      knownRoles: knownRoles === null ? undefined : (JSON.parse(knownRoles) as string[]),
       isUnnamed: stated === undefined,
     };
     return { first: templateData, migrated, byLogin: new Map() };
@@ -301,7 +304,7 @@ export class Template {
     const folder = join(this.supervisor.folder, name);
     keepOnlyDatabases(folder, String(used).split(' '), this.supervisor.kind.user);
     const isUnnamed = this.templateData.first.isUnnamed && server.database === DEFAULT_DATABASE;
-    return { folder, database: server.database, usesAsyncCommit, isUnnamed };
+    return { ...this.templateData.first, folder, database: server.database, usesAsyncCommit, isUnnamed };
   }
 }
 

@@ -11,8 +11,10 @@ const recorded = new WeakMap<readonly string[], Map<string, ObligationResult>>()
  * Records that an option of the running node does not do what its user expects. `describe` gets the node's name. Unlike
  * a note, this leaves the trace unchanged.
  */
-export function recordObligation(describe: (node: string) => ObligationResult): void {
-  const { kernel, name } = program();
+export function recordObligation(
+  describe: (node: string) => ObligationResult,
+  { kernel, name }: RunningProgram = program(),
+): void {
   const obligation = describe(name);
   const all = recorded.get(kernel.nodes) ?? new Map<string, ObligationResult>();
   recorded.set(kernel.nodes, all.set(obligation.id, obligation));
