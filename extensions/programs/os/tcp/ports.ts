@@ -6,7 +6,6 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
 import { PLACEHOLDER_USER } from './transport.ts';
-import type { ConnectionUser } from './transport.ts';
 import type { ConnectionHost, WholeWrites } from './connection-host.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
