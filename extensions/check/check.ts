@@ -17,7 +17,7 @@ import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from './experiments/lab/simulated/lab-system.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
 import type { InPlaceOptions } from './in-place/check-in-place.ts';
-import { leftOutProperties } from './left-out-properties.ts';
+import { describeLeftOut } from './left-out.ts';
 import type { Variables } from './project/env-file.ts';
 import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
@@ -175,7 +175,11 @@ async function searched(
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
-    const leftOut = leftOutProperties(dispatcher.coverage, accepted, acceptFileOf(loaded.path));
+    const leftOut = describeLeftOut(
+      { gaps: [], coverage: dispatcher.coverage },
+      accepted,
+      acceptFileOf(loaded.path),
+    );
     const omissions = [
       ...dispatcher.omissions,
       ...leftOut.omissions,

@@ -14,6 +14,7 @@ import { thrownText } from '../../../../../sim/primitives/values/thrown-text.ts'
 import { PropertyChecker } from '../../../../../sim/world/property-checker.ts';
 import { isInvariantNote } from '../../../../programs/databases/shared/invariants.ts';
 import type { InvariantNote } from '../../../../programs/databases/shared/invariants.ts';
+import { assertionNote } from '../../../../programs/node/assert/assertion-notes.ts';
 import { ASSERTIONS_HOLD } from '../../../../programs/properties/assertions.ts';
 import type { StepRequest } from '../../flow/step.ts';
 import type { Actor } from '../actor.ts';
@@ -95,7 +96,7 @@ export class DeclaredProperties {
   monitor(view: View): Monitor<ProcessTypes> {
     this.view = view;
     this.families = this.spec.families.filter((family) => isCheckable(family, view));
-    this.tally = new CoverageTally(this.base.properties, this.families, this.ofDatabases);
+    this.tally = new CoverageTally(this.base, this.families, this.ofDatabases);
     if (this.isEmpty) return {};
     // The data may be meant for tests, so only the service's own assertions concern its first start.
     this.begin(
@@ -107,6 +108,8 @@ export class DeclaredProperties {
       onStop: (...stop) => this.notify((monitor) => monitor.onStop?.(...stop)),
       onNote: (node, note) => {
         this.notify((monitor) => monitor.onNote?.(node, note));
+        const assertion = assertionNote(note);
+        if (assertion?.kind === 'always' && this.watch !== null) this.tally?.reach(assertion.sentence);
         if (isInvariantNote(note)) this.results.set(`${node} ${note.sentence}`, [node, note]);
       },
     };

@@ -25,6 +25,35 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
     const handler = `always('it is paid', Promise.resolve(false)); ${ASSERTS}`;
     expect(await checked({ handler })).toMatchObject(incomplete('it is paid'));
   });
+
+  it('if a safety property needs a whole run', async () => {
+    const options = `properties: [{
+      name: 'few-messages',
+      properties: [{ id: 'few-messages', sentence: 'Few messages are sent.', requirements: [], kind: 'always' }],
+      monitor: () => ({ onSend() {} }),
+    }]`;
+    expect(await checked({ options })).toMatchObject(incomplete("'unchecked few-messages'"));
+  });
+
+  it('if a monitor judges only at the end of a run', async () => {
+    const options = `properties: [{
+      name: 'few-notes',
+      properties: [{ id: 'few-notes', sentence: 'There are few notes.', requirements: [], kind: 'always' }],
+      monitor: (_view, report) => ({ onNote: () => report.exercise('few-notes'), onEnd() {} }),
+    }]`;
+    expect(await checked({ handler: ASSERTS, options })).toMatchObject(incomplete("'unchecked few-notes'"));
+  });
+
+  it("if an invariant is about the system's requests, of which it sends none", async () => {
+    const options = `requests: { ann: [{ url: 'http://app:8080/health' }] },
+      properties: [always('healthy', ({ responses }) => responses.every(({ response }) => response.status === 200))]`;
+    expect(await checked({ options })).toMatchObject(incomplete("'unchecked healthy'"));
+  });
+
+  it('if it reaches one assertion, but not another', async () => {
+    const handler = `if (request.url === '/refunds') always('it is paid', request.paid); ${ASSERTS}`;
+    expect(await checked({ handler })).toMatchObject(incomplete("'unchecked it-is-paid'"));
+  });
 });
 
 describe('a check passes', { timeout: 120_000 }, () => {
@@ -53,20 +82,15 @@ describe('a check passes', { timeout: 120_000 }, () => {
     });
   });
 
-  it("and names an invariant over responses if it sends none of the system's requests", async () => {
-    const options = `requests: { ann: [{ url: 'http://app:8080/health' }] },
-      properties: [always('healthy', ({ responses }) => responses.every(({ response }) => response.status === 200))]`;
-    expect(await checked({ handler: ASSERTS, options })).toMatchObject({
-      ...PASSED,
-      notes: ['properties that need runs with seeds: healthy'],
-    });
+  it('a system with headlines, and names none of the properties that it has not declared', async () => {
+    const options = `${REQUESTS} properties: [always('fine', () => true)],
+      headlines: [{ title: 'all is fine', property: 'fine' }]`;
+    expect(await checked({ options })).toMatchObject({ ...PASSED, notes: [] });
   });
 
-  it('and says so if it has reached no assertion', async () => {
-    expect(await checked({})).toMatchObject({
-      ...PASSED,
-      notes: ['assertions-hold: no experiment has reached an assertion'],
-    });
+  it('a service that imports lockstep/assert, and has no assertion', async () => {
+    const start = "// always('it is paid', paid);";
+    expect(await checked({ start })).toMatchObject({ ...PASSED, notes: [] });
   });
 
   it('an unchecked invariant that the accept file allows', async () => {
