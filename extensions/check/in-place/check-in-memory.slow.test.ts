@@ -3,6 +3,7 @@ import { checkVerdict } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from './testing/check-in-memory.ts';
 import type { Tests } from './testing/check-in-memory.ts';
+import { INITIAL_VALUES } from './testing/memory-service.ts';
 import type { MemoryRoutes } from './testing/memory-service.ts';
 import { inVirtualTime } from './testing/virtual-time.ts';
 
@@ -89,6 +90,21 @@ describe('the findings', () => {
     `);
       const only = report.ids.find((id) => id.startsWith('crash '));
       expect(await check(tests, { only })).toMatchObject({ ids: [only], minor: [], unproven: [] });
+    }),
+  );
+
+  it(
+    'include a crash in requests in sequence',
+    inVirtualTime(async () => {
+      const routes: MemoryRoutes = {
+        async orders({ query, service }) {
+          await query('update visits set n = n + 1');
+          if ((await query('select n from visits')) > INITIAL_VALUES.visits + 1)
+            service.handler.crashed({ error: 'broken', mechanism: 'an uncaught exception' });
+          return 201;
+        },
+      };
+      expect((await check(sending('POST /orders'), {}, { routes })).ids).toEqual(['crash (broken)']);
     }),
   );
 

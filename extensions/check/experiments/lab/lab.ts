@@ -19,6 +19,8 @@ export interface Crash {
   readonly error: string;
   /** How the error has ended the process, such as `a rejected promise has no handler`. */
   readonly mechanism: string;
+  /** Set if the program's option `tolerate` or `restart` allows it. */
+  readonly isDeclared?: true;
 }
 
 /** How long a lab waits for a service. Virtual time is free, but real time is not. */
@@ -109,7 +111,7 @@ export interface Lab {
   /** Adds a line to the trace, if there is one. */
   note(text: string): void;
 
-  /** Returns the first crash since the last call, or null. */
+  /** Returns the first crash since the last call, or null. A declared one hides no other. */
   takeCrash(): Crash | null;
   /**
    * Starts the programs that have exited, and waits until the service has finished starting.

@@ -1,3 +1,4 @@
+import { isFailure } from '../lab/experiment.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { evaluateFailures } from '../verdict/evaluate-failures.ts';
 import type { ExperimentPlan } from '../verdict/evaluate-failures.ts';
@@ -24,7 +25,7 @@ export class Suspects {
 
   /** Keeps an experiment if it has such a failure. `repeat` runs it again. */
   add(plan: ExperimentPlan, outcome: Outcome, repeat: Suspect['repeat']): void {
-    if (outcome.crash !== null || outcome.violations.length > 0)
+    if (isFailure(outcome) || outcome.violations.length > 0)
       this.all.set(JSON.stringify(plan), { plan, outcome, repeat });
   }
 
