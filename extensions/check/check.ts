@@ -175,13 +175,10 @@ async function searched(
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
-    const leftOut = describeLeftOut(
-      { gaps: [], coverage: dispatcher.coverage },
-      accepted,
-      acceptFileOf(loaded.path),
-    );
+    const leftOut = describeLeftOut(dispatcher, accepted, acceptFileOf(loaded.path));
     const omissions = [
       ...dispatcher.omissions,
+      ...dispatcher.failures.omissions(accepted.accept, acceptFileOf(loaded.path)),
       ...leftOut.omissions,
       ...search.background.unreadDatabases.map(
         (name) => `the data of ${name} is not compared: check a system in which it has no replicas`,

@@ -9,6 +9,7 @@ import {
   REQUESTS,
   SQL_INVARIANT,
   STATE,
+  accepting,
   checked,
 } from './testing/stock-service.ts';
 
@@ -141,13 +142,14 @@ describe('a check passes', { timeout: 120_000 }, () => {
     expect(await checked({ db: `${SQL_INVARIANT}, ${STATE}`, options, flow: '' })).toMatchObject(PASSED);
   });
 
-  it('a service whose assertion only the restoring of the data breaks', async () => {
+  it('a service whose assertion only the restoring of the data breaks, if the accept file says so', async () => {
     const handler = `const row = await take('where stock > 0');
       if (row === undefined) return 409;
       always('no item is sold twice', !sold.has(row.stock));
       sold.add(row.stock);
       return 201;`;
-    expect(await checked({ handler, start: 'const sold = new Set();' })).toMatchObject(PASSED);
+    const files = accepting('unproven violation (no-item-is-sold-twice)');
+    expect(await checked({ handler, start: 'const sold = new Set();', files })).toMatchObject(PASSED);
   });
 
   it('an invariant with a memory that the restoring of the data would break', async () => {
@@ -171,7 +173,7 @@ describe('a check passes', { timeout: 120_000 }, () => {
   it("an invariant over responses that the flow's own requests would violate", async () => {
     const options = `requests: { ann: [{ url: 'http://app:8080/health' }] },
       properties: [always('healthy', ({ responses }) => responses.every(({ response }) => response.status === 200))]`;
-    expect(await checked({ options })).toMatchObject(PASSED);
+    expect(await checked({ options, files: accepting('unchecked healthy') })).toMatchObject(PASSED);
   });
 
   it('an owner that an experiment kills', async () => {

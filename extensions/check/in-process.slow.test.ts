@@ -213,7 +213,7 @@ it('names a host that the simulation lacks, with a node that makes the check pos
 
 it.each([
   [1000, []],
-  [3000, ['PUT /limit writes limits after its response, later than Lockstep waits']],
+  [3000, [expect.stringMatching(/^PUT .limit writes limits after .* 'unchecked late writes to limits'/)]],
 ])('is complete only if it has waited for a write %i ms after the response', async (delay, omissions) => {
   const service = SERVICE.replace(
     "db.prepare('update limits set daily = daily + 50').run();",

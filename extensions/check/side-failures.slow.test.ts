@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { plainPaint } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { checkSummary } from './report/check-summary.ts';
-import { CORRECT, OVERSELLS, PASSED, SQL_INVARIANT, STATE, checked } from './testing/stock-service.ts';
+import { CORRECT, OVERSELLS, PASSED, SQL_INVARIANT, STATE, checked, later } from './testing/stock-service.ts';
 
 /** The check sends invalid requests to judge this service's race, which the user has accepted. */
 const withRace = (onUnknown: string) => ({
@@ -14,8 +14,6 @@ const withRace = (onUnknown: string) => ({
   flow: "await send('POST', '/items/1');",
   files: { 'lockstep/check.yaml': 'accept:\n  - race POST /items/:id (items)\n' },
 });
-const later = (seconds: number, code: string): string =>
-  `setTimeout(async () => { ${code} }, ${seconds * 1000});`;
 
 describe("check's own invalid requests", { timeout: 120_000 }, () => {
   it('fail a service that they crash', async () => {
@@ -65,13 +63,16 @@ describe('while the service is idle, a check', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('passes a job whose assertion only the restoring of the data breaks', async () => {
+  it('cannot decide a job whose assertion only the restoring of the data breaks', async () => {
     const start = `let least = Infinity;
       setInterval(() => query('select stock from items').then(([{ stock }]) => {
         always('stock never rises', stock <= least);
         least = stock;
       }, () => {}), 500);`;
-    expect(await checked({ start })).toMatchObject(PASSED);
+    expect(await checked({ start })).toMatchObject({
+      verdict: 'incomplete',
+      omissions: [expect.stringContaining("'unproven violation (stock-never-rises)'")],
+    });
   });
 
   it('cannot decide an invariant that expects requests by some time', async () => {

@@ -1,13 +1,11 @@
 import { FlowRecorder, flowOfRequests } from '../experiments/flow/run-flow.ts';
 import { LabError } from '../experiments/lab/lab-error.ts';
-import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { SimulatedLab } from '../experiments/lab/simulated/simulated-lab.ts';
 import { isService, serverNodes } from '../experiments/lab/simulated/lab-system.ts';
 import { WarmWorld } from '../experiments/lab/simulated/warm-world.ts';
 import { runProbe } from '../experiments/probes/run-probe.ts';
 import { survey, watchIdle } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
-import type { MissingHost } from '../../programs/api/simulation.ts';
 import { MINUTE, isSettling } from '../../../sim/index.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import { attributeError } from '../../../runner/system/user-errors.ts';
@@ -40,9 +38,7 @@ export class CheckWorker {
   /** This count and the lists below cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
-  private missingHosts: readonly MissingHost[] = [];
-  private omissions: readonly string[] = [];
-  private coverage: readonly PropertyCoverage[] = [];
+  private observed: Pick<TaskResponse, 'missingHosts' | 'omissions' | 'gaps' | 'failures' | 'coverage'> = {};
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -61,13 +57,11 @@ export class CheckWorker {
     const isWanted = (): boolean => !this.isStopped() && this.host.clock() < end;
     this.experiments = 0;
     this.findings = [];
-    this.missingHosts = [];
-    this.omissions = [];
-    this.coverage = [];
+    this.observed = {};
     const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
-      const { findings, missingHosts, omissions, coverage, experiments, startMs } = this;
-      return { done, failure, findings, missingHosts, omissions, coverage, experiments, startMs };
+      const { findings, observed, experiments, startMs } = this;
+      return { done, failure, findings, ...observed, experiments, startMs };
     };
     try {
       if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
@@ -132,11 +126,20 @@ export class CheckWorker {
         return this.perform(task, lab);
       }, isWanted);
     } finally {
-      this.experiments += used.lab?.experiments ?? 0;
-      this.missingHosts = [...(used.lab?.tap.missingHosts.values() ?? [])];
-      this.omissions = used.lab?.omissions ?? [];
-      this.coverage = used.lab?.declared.coverage ?? [];
+      if (used.lab !== undefined) this.collect(used.lab, task);
     }
+  }
+
+  private collect(lab: SimulatedLab, { kind }: WarmTask): void {
+    const failures = lab.failures.splice(0);
+    this.experiments += lab.experiments;
+    this.observed = {
+      missingHosts: [...lab.tap.missingHosts.values()],
+      omissions: lab.omissions,
+      gaps: lab.gaps,
+      failures: kind === 'flow' ? [] : failures,
+      coverage: lab.declared.coverage,
+    };
   }
 
   private async perform(task: WarmTask, lab: SimulatedLab): Promise<Tasks[WarmTask['kind']]['result']> {

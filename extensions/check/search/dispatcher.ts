@@ -1,9 +1,11 @@
+import type { Gap } from '../experiments/lab/gap.ts';
 import { addCoverage } from '../experiments/lab/property-coverage.ts';
 import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Progress } from '../../../runner/host/progress.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../check-report.ts';
+import { SeenFailures } from './seen-failures.ts';
 import type { CheckWorkers, SeriesKind, TaskResponse, Tasks, WarmTask } from './tasks.ts';
 
 /** A proof starts the service, and records a trace. */
@@ -36,6 +38,8 @@ export class Dispatcher {
   startsAt = 0;
   /** The variables that the service gets in new worlds, besides those of the system. */
   variables: Readonly<Record<string, string>> = {};
+  readonly failures = new SeenFailures();
+  private readonly allGaps = new Map<string, Gap>();
   private readonly missing = new Map<string, MissingHost>();
   private readonly omitted = new Set<string>();
   private readonly covered = new Map<string, PropertyCoverage>();
@@ -65,6 +69,15 @@ export class Dispatcher {
   /** The omissions of all tasks, sorted. */
   get omissions(): readonly string[] {
     return [...this.omitted].sort();
+  }
+
+  /** The gaps that any task has reported, sorted by name. */
+  get gaps(): readonly Gap[] {
+    return [...this.allGaps.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  addGaps(gaps: readonly Gap[]): void {
+    for (const gap of gaps) this.allGaps.getOrInsert(gap.name, gap);
   }
 
   /** What all tasks have checked of the system's own properties, sorted by id. */
@@ -175,11 +188,15 @@ export class Dispatcher {
     startMs,
     missingHosts = [],
     omissions = [],
+    gaps = [],
+    failures = [],
     coverage = [],
   }: TaskResponse): void {
     const { progress, host } = this.settings;
     for (const each of missingHosts) this.missing.set(`${each.host}:${each.port}`, each);
     for (const each of omissions) this.omitted.add(each);
+    this.addGaps(gaps);
+    for (const each of failures) this.failures.add(each);
     for (const each of coverage) addCoverage(this.covered, each);
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;

@@ -42,7 +42,7 @@ export async function proveFindings(
     const name = nameOf(maskText(finding.id));
     const directory = joinPath(out, 'check', name);
     const file = joinPath(directory, 'experiment.mjs');
-    const { kind, subjects, instances = 1, timing, ignore, read } = probe;
+    const { kind, subjects, instances = 1, timing, ignore, read, after, preceding } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
     const data: ExperimentData = {
       version: 2,
@@ -57,6 +57,8 @@ export async function proveFindings(
         timing,
         ignore,
         ...(read && { read }),
+        ...(after && { after }),
+        ...(preceding && { preceding }),
         ...first,
         state: storedState(state),
       },

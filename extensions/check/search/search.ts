@@ -1,12 +1,13 @@
 import { formatStatus, isMeantToChange, isSuccess } from '../experiments/flow/step.ts';
 import type { Snapshot, Step } from '../experiments/flow/step.ts';
-import type { Probe, Subject } from '../experiments/probes/probe.ts';
+import type { ProbeEnd, Subject } from '../experiments/probes/probe.ts';
 import {
   PER_VARIANT,
   PRIORITY,
   withRoutes,
   kindsOf,
   neverSuccessful,
+  planAftermath,
   planAlone,
   planFailures,
   planProbes,
@@ -141,6 +142,10 @@ export class Search {
       given: (state) => ({ state }),
       take: (_state, response) => {
         if (response.startMs === 0) expectDone(response);
+        if (response.failure !== null)
+          this.dispatcher.addGaps([
+            { name: 'idle time', text: `the idle service was not watched: ${response.failure.message}` },
+          ]);
         this.background = response.done?.result ?? this.background;
         if (this.background.hasFailure === true) this.suspect(first, first.before);
       },
@@ -217,6 +222,7 @@ export class Search {
           const survey = done.result;
           if (survey.hasFailure === true) this.suspect(step, step.before);
           this.results.addReads(survey.reads);
+          this.dispatcher.addGaps(survey.gaps ?? []);
           const isChange = survey.changed.some((table) => !this.background.tables.includes(table));
           const uncompared = this.background.tables.filter((table) =>
             survey.written?.includes(plainTableName(table)),
@@ -247,7 +253,11 @@ export class Search {
 
   /** Plans a probe for a request around which this shard has seen a failure. No other shard may know of it. */
   private suspect(subject: Subject, state: Snapshot): void {
-    const planned = planAlone(subject, state);
+    this.enqueueHere(planAlone(subject, state));
+  }
+
+  /** Plans a probe that follows from this shard's results, whichever shard its kind and routes belong to. */
+  private enqueueHere(planned: PlannedProbe): void {
     if (this.plannedKeys.has(planned.key)) return;
     this.plannedKeys.add(planned.key);
     this.addToQueue([planned]);
@@ -264,7 +274,7 @@ export class Search {
       const round = this.queue.slice(0, ROUND_SIZE).filter(({ priority }) => priority >= minPriority);
       if (round.length === 0) return;
       const following = new Map<PlannedProbe, readonly PlannedProbe[]>();
-      const suspected = new Map<Probe, readonly Subject[] | undefined>();
+      const ends = new Map<PlannedProbe, ProbeEnd | undefined>();
       this.queue = this.queue.slice(round.length);
       await this.dispatcher.runEach('probe', round, {
         given: ({ probe }) => ({ probe, known: this.results.known, accepted: this.settings.accepted.accept }),
@@ -272,14 +282,21 @@ export class Search {
           const { done, failure, findings } = response;
           const end = failure === null ? (done?.result ?? null) : { skipped: failure.message };
           this.results.record(planned, end, findings);
-          suspected.set(planned.probe, done?.result.suspected);
+          this.dispatcher.failures.explain(findings, done?.result.covered);
+          ends.set(planned, done?.result);
           following.set(planned, this.followUpsOf(planned, response));
         },
       });
-      for (const { probe } of round)
-        for (const subject of suspected.get(probe) ?? []) this.suspect(subject, probe.state);
+      for (const planned of round) this.followFailures(planned, ends.get(planned));
       this.enqueue(round.flatMap((planned) => following.get(planned) ?? []));
     }
+  }
+
+  /** Plans the probes for the crashes and violations that a probe could not settle, or that may come after it. */
+  private followFailures({ probe, fallback }: PlannedProbe, end: ProbeEnd | undefined): void {
+    for (const subject of end?.suspected ?? []) this.suspect(subject, probe.state);
+    for (const aftermath of end?.aftermaths ?? []) this.enqueueHere(planAftermath(aftermath, probe));
+    if (end?.isInconclusive === true && fallback !== undefined) this.enqueueHere(fallback);
   }
 
   private followUpsOf(

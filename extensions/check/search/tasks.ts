@@ -1,5 +1,7 @@
 import type { Snapshot, Step } from '../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../experiments/probes/probe.ts';
+import type { Gap } from '../experiments/lab/gap.ts';
+import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
 import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { IdleBehaviour, Survey } from '../experiments/probes/survey.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
@@ -82,8 +84,11 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly findings: readonly CheckFinding[];
   /** The hosts that requests have failed to find in the task's simulation. */
   readonly missingHosts?: readonly MissingHost[];
-  /** One sentence for each thing in that simulation that leaves the check incomplete, such as a late write. */
+  /** One sentence for each thing in that simulation that leaves the check incomplete, such as a missing addon. */
   readonly omissions?: readonly string[];
+  readonly gaps?: readonly Gap[];
+  /** The crashes and violations during the task. Those of a flow are in its steps. */
+  readonly failures?: readonly SeenFailure[];
   /** What that simulation has checked of the system's own properties. */
   readonly coverage?: readonly PropertyCoverage[];
   readonly experiments: number;

@@ -23,6 +23,14 @@ export interface Crash {
   readonly isDeclared?: true;
 }
 
+/** A timer that the project's own code has set. */
+export interface PendingTimer {
+  /** The source line that has set it. */
+  readonly place: string;
+  /** Whether a request of the current experiment has caused it. */
+  readonly isOfRequest: boolean;
+}
+
 /** How long a lab waits for a service. Virtual time is free, but real time is not. */
 export interface Timeouts {
   /** A request that has no response after this time hangs. */
@@ -123,8 +131,13 @@ export interface Lab {
   restart(): Promise<void>;
   /** Restores a snapshot, and starts the service on it with an empty memory. A lab in place cannot. */
   restartOn?(state: Snapshot): Promise<void>;
-  /** Lets the current experiment continue without requests. A lab in place cannot afford that. */
-  idle?(time: Micros): Promise<void>;
+  /**
+   * Lets the current experiment continue without requests, for `minimum` and until the service's timers have fired. A lab
+   * in place cannot afford that.
+   */
+  idle?(minimum: Micros): Promise<void>;
+  /** The timers that could still make the current experiment fail, and that {@link Lab.idle} would wait for. */
+  pendingTimers?(): readonly PendingTimer[];
   /** Runs an attempt that is known to succeed in a state, and runs it again after a restart if it fails and a restart may help. */
   retryAfterRestart<T>(
     state: Snapshot,

@@ -2,7 +2,7 @@ import { digestOfText } from '../../../../sim/primitives/values/rolling-hash.ts'
 import { isIdempotent, isSuccess } from '../flow/step.ts';
 import type { Snapshot, Step, StepRequest } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
-import type { Probe, Subject } from '../probes/probe.ts';
+import type { Aftermath, Probe, Subject } from '../probes/probe.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Survey } from '../probes/survey.ts';
 import { isNamedLikeLog } from '../verdict/names.ts';
@@ -31,6 +31,8 @@ export interface SurveyedKind extends RequestKind {
 
 /** A probe with its priority in the search. */
 export interface PlannedProbe {
+  /** The probe that follows if this one is inconclusive. */
+  readonly fallback?: PlannedProbe;
   /** Is the same for probes that would do the same. */
   readonly key: string;
   readonly probe: Probe;
@@ -55,6 +57,7 @@ export const PRIORITY = {
   twoInstances: 60,
   kill: 50,
   readsTable: 40,
+  aftermath: 20,
   sharesOnlyLog: 0,
 } as const;
 /** The priority that each further pair of steps loses, for the same two kinds of request. */
@@ -113,15 +116,16 @@ export function planFailures(steps: readonly RoutedStep[]): readonly PlannedProb
   const failed = steps.filter(({ hasFailure }) => hasFailure === true);
   return [...Map.groupBy(failed, ({ route }) => route).values()]
     .flatMap((all) => all.slice(0, MAX_FAILURES))
-    .map((step) => planAlone(step, step.before, true));
+    .map((step) => {
+      const preceding = steps.slice(0, steps.indexOf(step)).map(({ request }) => request);
+      const { key, priority, probe } = planAlone(step, steps[0]?.before ?? step.before);
+      const fallback = { key: `${key} in flow`, priority, probe: { ...probe, preceding } };
+      return { ...planAlone(step, step.before), fallback };
+    });
 }
 
 /** Plans the probe for a request around which the service has crashed, or has violated a property. */
-export function planAlone(
-  { route, declaredRoute, request }: Subject,
-  state: Snapshot,
-  hasFailedInFlow = false,
-): PlannedProbe {
+export function planAlone({ route, declaredRoute, request }: Subject, state: Snapshot): PlannedProbe {
   return {
     key: `alone ${digestOfText(JSON.stringify([request, state]))}`,
     priority: PRIORITY.knownFailure,
@@ -130,7 +134,24 @@ export function planAlone(
       subjects: [{ route, declaredRoute, request }],
       timing: { silence: 0, aftermath: MAX_DELAYED_WORK },
       ignore: [],
-      ...(hasFailedInFlow && { hasFailedInFlow }),
+      state,
+    },
+  };
+}
+
+/** Plans the probe that waits for the timers after an experiment of another probe. */
+export function planAftermath({ key, plan, subjects }: Aftermath, probe: Probe): PlannedProbe {
+  const { instances, timing, state } = probe;
+  return {
+    key: `after ${key}`,
+    priority: PRIORITY.aftermath,
+    probe: {
+      kind: 'alone',
+      after: plan,
+      subjects,
+      ...(instances !== undefined && { instances }),
+      timing,
+      ignore: [],
       state,
     },
   };

@@ -128,9 +128,10 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
   return [...all.filter(isFirst), ...all.filter((each) => !isFirst(each))];
 }
 
-async function interrupt(
+/** Injects a fault into a request, and retries the request if it fails. */
+export async function interrupt(
   run: ProbeRun,
-  { fault, times }: PlannedFault,
+  { fault, times }: Pick<PlannedFault, 'fault' | 'times'>,
   aftermath?: Micros,
 ): Promise<Interrupted> {
   const title = `${run.subject('A').route} with ${fault.kind === 'kill-after' ? 'a kill' : 'a broken connection'}`;

@@ -10,6 +10,7 @@ import { differencesOf } from '../verdict/differences.ts';
 import type { Difference } from '../verdict/differences.ts';
 import { effectsOf, isIgnored } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
+import type { ExperimentPlan } from '../verdict/evaluate-failures.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { DATA_KINDS, shownId, signatureOf } from '../verdict/finding.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
@@ -19,7 +20,7 @@ import { TableRoles } from '../verdict/table-roles.ts';
 import { suspectedTimestamps } from './hidden-timestamps.ts';
 import { resourceOf } from './footprint.ts';
 import { routeNameOf } from './probe.ts';
-import type { Probe, ProbeListener, Subject } from './probe.ts';
+import type { Aftermath, Probe, ProbeListener, Subject } from './probe.ts';
 import { Suspects } from './suspects.ts';
 
 /**
@@ -63,6 +64,8 @@ export class ProbeRun {
   readonly suspects = new Suspects();
   /** The invented requests during which the service has crashed, or has violated a property. */
   readonly failedVariants: Subject[] = [];
+  /** The experiments that have left timers pending, by their key. */
+  readonly aftermaths = new Map<string, Aftermath>();
   private readonly listener: ProbeListener;
   private hasLearnedRoles = false;
   /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
@@ -123,6 +126,7 @@ export class ProbeRun {
     const send = (): Promise<Outcome> => this.inSequence(names.map((name) => [name, this.subject(name)]));
     const outcome = await send();
     this.suspects.add({ sequence: names }, outcome, send);
+    if (names.join() !== 'B') this.noteTimers({ sequence: names }, outcome);
     return outcome;
   }
 
@@ -142,6 +146,7 @@ export class ProbeRun {
       const limited = statuses.filter((status) => status === TOO_MANY_REQUESTS).length;
       this.observe(outcome);
       this.suspects.add(trigger, outcome, () => attempt().then(outcomeOf));
+      this.noteTimers(trigger, outcome);
       if (limited === 0 || (this.refusesWith429 && limited < statuses.length)) return result;
       if (escapes === MAX_ESCAPES) break;
       await this.lab.escapeRateLimit();
@@ -381,7 +386,27 @@ export class ProbeRun {
     experiment.send('A', request);
     const outcome = await experiment.outcome();
     if (isFailure(outcome)) this.failedVariants.push({ ...original, request });
+    else if (this.lab.pendingTimers?.().some(({ isOfRequest }) => isOfRequest) === true)
+      this.noteTimers({ sequence: ['A'] }, outcome, [{ ...original, request }]);
     return outcome;
+  }
+
+  /**
+   * Keeps the experiment that has just ended, if timers are pending. If its requests have set none of them, it stands for
+   * all experiments of its kind with the same statuses.
+   */
+  private noteTimers(plan: ExperimentPlan, { statuses }: Outcome, subjects = this.probe.subjects): void {
+    const timers = this.lab.pendingTimers?.() ?? [];
+    if (timers.length === 0) return;
+    const places = [
+      ...new Set(timers.flatMap(({ place, isOfRequest }) => (isOfRequest ? place : []))),
+    ].sort();
+    const kind = 'fault' in plan ? plan.fault.kind : 'schedule' in plan ? 'race' : plan.sequence;
+    const involved = 'sequence' in plan && plan.sequence.length === 1 ? subjects.slice(0, 1) : subjects;
+    const routes = [...new Set(involved.map((subject) => subject?.route))];
+    const { instances = 1 } = this.probe;
+    const key = JSON.stringify([routes, instances, statuses, places, places.length > 0 ? plan : kind]);
+    this.aftermaths.getOrInsert(key, { key, plan, subjects });
   }
 
   private suspectedTimestamps(earlier: Outcome, later: Outcome): readonly string[] {
@@ -396,7 +421,8 @@ export class ProbeRun {
     for (const change of outcome.changes) this.used.add(resourceOf(change));
   }
 
-  private async inSequence(requests: readonly (readonly [ActorName, Subject])[]): Promise<Outcome> {
+  /** Like {@link sequence}, for any requests, and without keeping the experiment as a suspect. */
+  async inSequence(requests: readonly (readonly [ActorName, Subject])[]): Promise<Outcome> {
     const run = async (): Promise<Outcome> => {
       const experiment = await this.begin(requests.map(([, { route }]) => route).join(', then '));
       for (const [name, { request }] of requests) {

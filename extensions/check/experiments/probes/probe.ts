@@ -2,6 +2,7 @@ import { formatStatus } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ServerKind } from '../lab/actor.ts';
 import type { Timing } from '../lab/experiment.ts';
+import type { ExperimentPlan } from '../verdict/evaluate-failures.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 
 /** A request under test. */
@@ -24,8 +25,8 @@ export function routeNameOf({ route, declaredRoute }: Pick<Subject, 'route' | 'd
  */
 export interface Probe {
   /**
-   * `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. `alone` only sends one
-   * around which the service has crashed, or has violated a property.
+   * `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. `alone` compares
+   * nothing, and only looks for a crash or a violation.
    */
   readonly kind: 'race' | 'break' | 'kill' | 'alone';
   /** The requests. With only one, a race sends that request twice. */
@@ -49,8 +50,10 @@ export interface Probe {
   readonly first?: Trigger;
   /** Whether the requests of a race are interleaved only if the first changes what the second reads. */
   readonly needsCompetition?: true;
-  /** For `alone`: the failure was seen on data that were never restored, so it is real even if it does not appear again. */
-  readonly hasFailedInFlow?: true;
+  /** For `alone`: the experiment after which it waits for the service's timers. By default, it looks around one request. */
+  readonly after?: ExperimentPlan;
+  /** For `alone`: the requests of the flow that it sends first. */
+  readonly preceding?: readonly StepRequest[];
   readonly state: Snapshot;
 }
 
@@ -64,6 +67,14 @@ export interface ProbeListener {
   readonly known: readonly string[];
   /** The entries of `check.yaml` that accept findings. That of a crash is also its signature. */
   readonly accepted?: readonly string[];
+}
+
+/** An experiment that has left timers pending, and so is repeated in a probe that waits for them. */
+export interface Aftermath {
+  /** It is the same for the experiments of which one is enough. */
+  readonly key: string;
+  readonly plan: ExperimentPlan;
+  readonly subjects: Probe['subjects'];
 }
 
 /** The summary of a probe that has ended. */
@@ -92,6 +103,11 @@ export interface ProbeEnd {
   }[];
   /** The requests that need a probe `alone`, because they may have caused a crash or a violation. */
   readonly suspected?: readonly Subject[];
+  readonly aftermaths?: readonly Aftermath[];
+  /** The violated properties that its findings about wrong data stand for. */
+  readonly covered?: readonly string[];
+  /** For `alone`: whether it has found no failure. */
+  readonly isInconclusive?: true;
   /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service serialized the two requests in its own memory, which two instances could not do. */

@@ -179,7 +179,7 @@ function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
  * Runs `first` up to its pause, the other request as far as it gets, `first` again, and then both to their
  * end. If `pauseAfter` is null, both are sent at once.
  */
-async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promise<Interleaved> {
+export async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promise<Interleaved> {
   const experiment = await run.begin(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
   const paused = run.send(experiment, first);
   if (pauseAfter === null) {

@@ -1,4 +1,5 @@
 import type { Lab } from '../lab/lab.ts';
+import { probeAftermath } from './aftermath.ts';
 import { probeAlone } from './alone.ts';
 import { probeInterruption } from './interruption.ts';
 import { ProbeRun, RateLimited } from './probe-run.ts';
@@ -9,6 +10,7 @@ import { probeRace } from './race.ts';
 export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener): Promise<ProbeEnd> {
   const run = new ProbeRun(lab, probe, listener);
   try {
+    if (probe.after !== undefined) return await probeAftermath(run, probe.after);
     if (probe.kind === 'alone') return await probeAlone(run);
     const end = await (probe.kind === 'race' ? probeRace(run) : probeInterruption(run));
     await run.reportFailures();
@@ -19,6 +21,8 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
     return {
       ...end,
       ...(suspected.length > 0 && { suspected }),
+      ...(run.aftermaths.size > 0 && { aftermaths: [...run.aftermaths.values()] }),
+      ...(run.suspects.coveredProperties.size > 0 && { covered: [...run.suspects.coveredProperties] }),
       ...(run.wasLimited && { gap: 'a rate limit refuses some experiments (429)' }),
       ...(run.unexplainedChange !== null && {
         skipped: `it changes ${run.unexplainedChange}, but none of its calls was seen to write`,

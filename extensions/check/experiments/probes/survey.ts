@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import { TOO_MANY_REQUESTS } from '../flow/step.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
+import type { Gap } from '../lab/gap.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Experiment, isFailure } from '../lab/experiment.ts';
 import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
@@ -8,6 +9,7 @@ import type { Timing } from '../lab/experiment.ts';
 import { isIgnored } from '../verdict/effects.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
+import { pendingJobs } from './pending-jobs.ts';
 import { refusalOf } from './refusal.ts';
 import type { Refusal } from './refusal.ts';
 
@@ -32,13 +34,15 @@ export interface Survey extends Footprint {
   readonly usesSqlite: boolean;
   readonly refusal?: Refusal | undefined;
   readonly timing: Timing;
+  /** The queues in which it has left a job pending. */
+  readonly gaps?: readonly Gap[];
 }
 
 const MARGIN = 30 * MILLISECOND;
 /** How long the survey waits for work that follows a response. */
 export const MAX_DELAYED_WORK = 2 * SECOND;
 const MAX_BODY_LENGTH = 120;
-/** How long the service is watched without requests. Most periodic jobs run at least once in this time. */
+/** The least time for which the service is watched without requests. Most periodic jobs run at least once in this time. */
 export const IDLE_TIME = 31 * SECOND;
 
 /** Replays one request on the data that it was recorded with, and describes what it does. */
@@ -73,6 +77,7 @@ async function replay(
     `${request.method} ${request.path}`,
     [request],
   );
+  const { state: restored } = experiment;
   const failedLogin = lab.sessions.failedLoginOf(request);
   const actor = experiment.send('A', request);
   await experiment.finish();
@@ -86,6 +91,7 @@ async function replay(
   // A job that a queue runs is not attributed to the request, and shows only in the data.
   const isDelayed = lab.changes(early, experiment.state).some((change) => counts(change));
   const { reads, writes, appends = [] } = footprintOf(outcome.calls, changes);
+  const usesRedis = outcome.calls.some((call) => call.server === 'redis' && call.writes.length > 0);
   return {
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
@@ -103,6 +109,7 @@ async function replay(
     appends,
     writes: writes.filter((table) => counts({ table })),
     timing: { silence, aftermath: isDelayed ? MAX_DELAYED_WORK : MARGIN },
+    ...(usesRedis && { gaps: pendingJobs(restored, experiment.state) }),
   };
 }
 
@@ -118,14 +125,16 @@ export interface IdleBehaviour {
 export async function watchIdle(lab: SimulatedLab, state: Snapshot): Promise<IdleBehaviour> {
   let before = await lab.restore(state);
   lab.watchProperties(before);
+  lab.declared.beginIdling();
   const changedWhileIdle = async (): Promise<readonly string[]> => {
-    await lab.idle(IDLE_TIME);
+    await lab.sleep(IDLE_TIME);
     const [earlier, later] = [before, (before = await lab.read())];
     return lab.changes(earlier, later).map(({ table }) => table);
   };
   const first = await changedWhileIdle();
   const tables =
     first.length === 0 ? [] : (await changedWhileIdle()).filter((table) => first.includes(table));
+  await lab.idle(MARGIN);
   const hasFailure = isFailure({ crash: lab.takeCrash(), violations: lab.violations });
   return { tables, ...(hasFailure && { hasFailure }) };
 }

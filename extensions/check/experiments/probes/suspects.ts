@@ -14,11 +14,13 @@ interface Suspect {
 
 /**
  * The experiments of a probe in which the service has crashed, or has violated a property of its system. Restoring the
- * data under a service that remembers them can cause either, so only a repetition after a restart counts.
+ * data under a service that remembers them can cause either, so only a repetition counts, after a restart if the lab can do that.
  */
 export class Suspects {
   /** Whether a failure has not appeared again. It may have been the late effect of an earlier experiment. */
   hasVanished = false;
+  /** The violated properties that a finding about wrong data stands for. */
+  readonly coveredProperties = new Set<string>();
   private readonly all = new Map<string, Suspect>();
   /** The experiments whose violations another finding covers. */
   private readonly covered = new Set<string>();
@@ -34,14 +36,16 @@ export class Suspects {
    * cause, so that one entry of the accept file is enough.
    */
   cover({ kind, harm, minorIfLog = [], trigger }: CheckFinding): void {
-    if (DATA_KINDS.includes(kind) && harm > 0 && minorIfLog.length === 0)
-      this.covered.add(JSON.stringify(trigger));
+    if (!DATA_KINDS.includes(kind) || harm === 0 || minorIfLog.length > 0) return;
+    const key = JSON.stringify(trigger);
+    this.covered.add(key);
+    for (const { property } of this.all.get(key)?.outcome.violations ?? [])
+      this.coveredProperties.add(property);
   }
 
   /** Repeats the experiments, and reports each failure once. Returns whether any has appeared again, or was known. */
   async confirm(run: ProbeRun, wantsSources: boolean): Promise<boolean> {
     const { lab, probe } = run;
-    if (lab.restartOn === undefined) return false;
     // The experiments that follow the first violation of a property usually contain it, and would blame other routes.
     const settled = new Set<string>();
     const keyOf = ({ property, id, harm }: CheckFinding): string => `${property ?? id} ${harm}`;
@@ -53,7 +57,7 @@ export class Suspects {
       const suspected = findingsOf(suspect.plan, suspect.outcome);
       for (const finding of suspected) if (run.isKnown(finding)) settled.add(keyOf(finding));
       if (suspected.every((finding) => settled.has(keyOf(finding)))) continue;
-      await lab.restartOn(probe.state);
+      await lab.restartOn?.(probe.state);
       lab.findSources(wantsSources);
       const outcome = await suspect.repeat().finally(() => lab.findSources(false));
       this.hasVanished ||= outcome.crash === null && outcome.violations.length === 0;

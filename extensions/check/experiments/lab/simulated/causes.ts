@@ -19,16 +19,24 @@ export class Causes {
   /** The cause of the current step, or null for background work. */
   current: Cause | null = null;
   private readonly ofSegments = new WeakMap<Segment, Cause>();
+  private readonly ofTimers = new WeakMap<() => void, Cause>();
   private readonly follower = new StackFollower();
   private stopLocating: (() => void) | null = null;
 
   timerSet(callback: () => void): () => void {
     const cause = this.current;
     if (cause === null) return callback;
-    return () => {
+    const caused = (): void => {
       this.current = cause;
       callback();
     };
+    this.ofTimers.set(caused, cause);
+    return caused;
+  }
+
+  /** Returns the cause of a callback that {@link timerSet} has returned. */
+  ofTimer(callback: () => void): Cause | undefined {
+    return this.ofTimers.get(callback);
   }
 
   sent(segment: Segment): void {

@@ -59,6 +59,8 @@ interface Watch {
  * its own, so that they see neither the restoring of the data nor the experiments before it.
  */
 export class DeclaredProperties {
+  /** Receives each violation, as it occurs. */
+  onViolation: (violation: DeclaredViolation) => void = () => {};
   private readonly base: DefinedSystem;
   private readonly spec: RunSpec<ProcessTypes>;
   private readonly ofDatabases: readonly Family[];
@@ -241,8 +243,10 @@ export class DeclaredProperties {
           : lacksPast || lacksRequests || mayAssumeNoFault
             ? 'history'
             : null;
-    if (violations.every((each) => each.property !== property))
-      violations.push({ property, sentence, seen, after: actors.at(-1)?.name ?? 'A', doubt });
+    if (violations.some((each) => each.property === property)) return;
+    const violation = { property, sentence, seen, after: actors.at(-1)?.name ?? 'A', doubt };
+    violations.push(violation);
+    this.onViolation(violation);
   }
 
   private checkerOf(family: Family, { view }: Watch): PropertyChecker<ProcessTypes> {

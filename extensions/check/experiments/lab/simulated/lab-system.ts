@@ -125,7 +125,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
         if (lab.view === null) lab.services.declaredExits.watch(view);
         lab.view = view;
         lab.report = report;
-        return { parts, onNote: (node, note) => lab.services.onNote(node, note) };
+        return { parts, onNote: (node, note) => lab.onNote(node, note) };
       },
     };
     return { ...input, system: { ...spec.system, nodes: watched, deployment: [] }, families: [observer] };

@@ -4,18 +4,19 @@ import type { StepRequest } from '../../flow/step.ts';
 import { MAX_DELAYED_WORK } from '../../probes/survey.ts';
 import type { Operation } from '../../../../programs/calls/protocols/protocol.ts';
 import type { Actor } from '../actor.ts';
+import type { Gap } from '../gap.ts';
 
 /** Finds the requests that write after their experiment has compared the data, for example from a long timer. */
 export class LateWrites {
   private readonly requests = new WeakMap<Actor, StepRequest>();
-  /** A sentence for each late write, by the shape of its operation. */
-  private readonly found = new Map<string, string>();
+  /** A gap for each late write, by the shape of its operation. */
+  private readonly found = new Map<string, Gap>();
   /** The shapes that also occur without a request. A polling loop inherits the cause of the request that wakes it. */
   private readonly periodic = new Set<string>();
 
-  /** One sentence for each late write so far. */
-  get sentences(): readonly string[] {
-    return [...this.found].flatMap(([shape, sentence]) => (this.periodic.has(shape) ? [] : sentence));
+  /** One gap for each late write so far. */
+  get gaps(): readonly Gap[] {
+    return [...this.found].flatMap(([shape, gap]) => (this.periodic.has(shape) ? [] : gap));
   }
 
   sent(actor: Actor, request: StepRequest): void {
@@ -30,10 +31,10 @@ export class LateWrites {
     const isLate = now - actor.movedAt > MAX_DELAYED_WORK;
     if (request === undefined || !isLate || actor.fault !== null || !isSuccess(actor.status ?? 0)) return;
     const line = `${request.method} ${request.path.replace(/\?.*/s, '')}`;
-    if (!this.found.has(shape))
-      this.found.set(
-        shape,
-        `${line} writes ${writes.join(', ')} after its response, later than Lockstep waits`,
-      );
+    const tables = writes.join(', ');
+    this.found.getOrInsert(shape, {
+      name: `late writes to ${tables}`,
+      text: `${line} writes ${tables} after its response, later than Lockstep waits`,
+    });
   }
 }

@@ -41,28 +41,31 @@ export class Services {
   /** The last log lines of all programs together, each after the name of its node. */
   private readonly lines: string[] = [];
 
-  onNote(node: NodeIndex, note: unknown): void {
+  /** Follows the programs' notes. Returns the crash that a note records, if any. */
+  onNote(node: NodeIndex, note: unknown): Crash | null {
     const program = this.programs.get(node);
     const typedNote = note as LogNote | EndNote | null;
-    if (program === undefined) return;
+    if (program === undefined) return null;
     this.declaredExits.onNote(node, note);
     if (typedNote?.kind === 'log') {
       this.lines.push(`${program.name}: ${readableLine(typedNote.text)}`);
       if (this.lines.length > KEPT_LINES) this.lines.shift();
     }
-    if (typedNote?.kind !== 'end' || typedNote.signal !== null || typedNote.exitCode === 0) return;
+    if (typedNote?.kind !== 'end' || typedNote.signal !== null || typedNote.exitCode === 0) return null;
     const { error, exitCode } = typedNote;
     const location = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
     const logged = this.lines.at(-1)?.slice(program.name.length + 2);
     const lastLogSuffix = logged === undefined ? '' : `, after logging "${shorten(logged)}"`;
     const { fatal } = program.termination;
     const otherwise = CRASH_MECHANISMS[error === null ? 'exit' : 'uncaughtException'];
-    this.crashes.push({
+    const crash: Crash = {
       error:
         error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
       mechanism: fatal === null ? otherwise : mechanismOf(fatal.error, fatal.origin),
       ...(this.declaredExits.allows(node, program, typedNote) && { isDeclared: true }),
-    });
+    };
+    this.crashes.push(crash);
+    return crash;
   }
 
   /** The first crash since the last call, preferably an undeclared one; null if there was none. */

@@ -11,13 +11,16 @@ import { Stores, storeOf } from '../../state/stores.ts';
 import type { StoreAccess, TableChange } from '../../state/stores.ts';
 import type { Actor } from '../actor.ts';
 import type { DeclaredViolation } from '../declared-violation.ts';
+import type { Gap } from '../gap.ts';
 import { LabError } from '../lab-error.ts';
-import type { Crash, Lab, Timeouts, WholeResponse } from '../lab.ts';
+import type { Crash, Lab, PendingTimer, Timeouts, WholeResponse } from '../lab.ts';
+import type { SeenFailure } from '../seen-failure.ts';
 import { Traffic } from '../traffic.ts';
 import type { DeclaredProperties } from './declared-properties.ts';
 import { sendRequest } from './http-client.ts';
 import { RunDoubts } from './run-doubts.ts';
 import { Scheduler } from './scheduler.ts';
+import { ServiceTimers } from './service-timers.ts';
 import { Services } from './services.ts';
 import { SimulatedSessions } from './sessions.ts';
 import { TrafficTap } from './simulated-traffic.ts';
@@ -59,6 +62,11 @@ export class SimulatedLab implements Lab {
     changed: () => this.ownScheduler?.notify(),
   });
   readonly tap = new TrafficTap(this.traffic, (connection, path) => this.addSqlite(connection, path));
+  /** The failures so far, except those of a start or of work whose data are gone. `CheckWorker` takes them. */
+  readonly failures: SeenFailure[] = [];
+  private readonly timers = new ServiceTimers(this.services, this.tap.causes, () => this.scheduler);
+  /** Whether the service is starting, which may take it several attempts. */
+  private isStarting = true;
   /** The webhooks that mocks would have sent. */
   readonly webhooks: SentWebhook[] = [];
   /** Set when the world is created, if it checks properties. */
@@ -79,6 +87,9 @@ export class SimulatedLab implements Lab {
 
   constructor(declared: DeclaredProperties) {
     this.declared = declared;
+    declared.onViolation = ({ property, seen, doubt }) => {
+      if (doubt === null) this.see({ kind: 'violation', property, seen });
+    };
   }
 
   get violations(): readonly DeclaredViolation[] {
@@ -87,7 +98,12 @@ export class SimulatedLab implements Lab {
 
   /** One sentence for each thing so far that leaves a check incomplete, and belongs to no probe. */
   get omissions(): readonly string[] {
-    return [...this.tap.lateWrites.sentences, ...this.doubts.sentences(this.scheduler.program)];
+    return this.doubts.sentences(this.scheduler.program);
+  }
+
+  /** Like {@link omissions}, for what the accept file can allow. */
+  get gaps(): readonly Gap[] {
+    return [...this.tap.lateWrites.gaps, ...this.timers.gaps.values()];
   }
 
   get now(): Micros {
@@ -124,6 +140,7 @@ export class SimulatedLab implements Lab {
     this.programs.set(kernel.self, program);
     if (admin === null) {
       this.services.programs.set(kernel.self, program);
+      program.recordsAllOrigins = true;
       return;
     }
     const store = storeOf(admin, program.name, () => kernel.milliseconds);
@@ -131,13 +148,22 @@ export class SimulatedLab implements Lab {
     if ('divertWebhooks' in admin) admin.divertWebhooks((webhook) => this.webhooks.push(webhook));
   }
 
+  onNote(node: NodeIndex, note: unknown): void {
+    const crash = this.services.onNote(node, note);
+    if (crash !== null && crash.isDeclared !== true) this.see({ kind: 'crash', crash });
+  }
+
   sleep(time: Micros): Promise<void> {
     return this.scheduler.sleep(time);
   }
 
-  idle(time: Micros): Promise<void> {
+  idle(minimum: Micros): Promise<void> {
     this.declared.beginIdling();
-    return this.sleep(time);
+    return this.timers.wait(minimum);
+  }
+
+  pendingTimers(): readonly PendingTimer[] {
+    return this.timers.after(this.traffic.actors);
   }
 
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
@@ -241,6 +267,7 @@ export class SimulatedLab implements Lab {
   async waitUntilReady(): Promise<void> {
     const { scheduler, traffic } = this;
     this.sessions.clear();
+    this.isStarting = true;
     for (let attempt = 0; attempt === 0 || this.services.isDown; attempt += 1) {
       if (attempt > 2)
         throw new LabError(
@@ -251,6 +278,7 @@ export class SimulatedLab implements Lab {
       do await scheduler.sleep(START_QUIET);
       while (traffic.backgroundAt > this.now - START_QUIET && this.now < end);
     }
+    this.isStarting = false;
   }
 
   async restart(): Promise<void> {
@@ -286,11 +314,16 @@ export class SimulatedLab implements Lab {
 
   async restore(snapshot: Snapshot): Promise<Snapshot> {
     this.declared.end();
+    this.timers.beforeRestore();
     const restored = await this.retryWhileLocked('restored', () => this.stores.restore(snapshot));
     for (const program of this.declared.isEmpty ? [] : [...this.programs.values()])
       if (program.admin?.refresh !== undefined)
         await this.scheduler.runOn(program, () => program.admin?.refresh?.());
     return restored;
+  }
+
+  private see(failure: SeenFailure): void {
+    if (!this.isStarting && !this.timers.isOutdatedWork) this.failures.push(failure);
   }
 
   /** The running program has opened an SQLite database. */

@@ -1,0 +1,46 @@
+import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
+import { crashId } from '../experiments/verdict/finding.ts';
+import type { CheckFinding } from '../experiments/verdict/finding.ts';
+
+/** With the name of a failure after it, this entry of the accept file allows that it cannot be reproduced. */
+const UNPROVEN = 'unproven ';
+
+const violationName = (property: string): string => `violation (${property})`;
+
+/** Keeps account of every crash and violation, so that none passes only because it has not appeared again. */
+export class SeenFailures {
+  /** What was seen first of each failure, by its name. */
+  private readonly seen = new Map<string, string>();
+  /** The names of the failures that a finding stands for. */
+  private readonly explained = new Set<string>();
+
+  add(failure: SeenFailure): void {
+    if (failure.kind === 'crash')
+      this.seen.getOrInsert(crashId(failure.crash), `the service has exited with ${failure.crash.error}`);
+    else
+      this.seen.getOrInsert(
+        violationName(failure.property),
+        `${failure.property} was violated (${failure.seen})`,
+      );
+  }
+
+  /** Notes the findings of a probe, and the violated properties that those about wrong data stand for. */
+  explain(findings: readonly CheckFinding[], covered: readonly string[] = []): void {
+    for (const { id, property } of findings)
+      this.explained.add(property === undefined ? id : violationName(property));
+    for (const property of covered) this.explained.add(violationName(property));
+  }
+
+  /** One sentence for each failure that neither a finding nor an entry of the accept file stands for. */
+  omissions(accept: readonly string[], acceptFile: string): readonly string[] {
+    return [...this.seen]
+      .filter(
+        ([name]) => !this.explained.has(name) && !accept.includes(name) && !accept.includes(UNPROVEN + name),
+      )
+      .map(
+        ([name, text]) =>
+          `${text}, but no experiment has reproduced that. If it is only because Lockstep restores the data and not the service's memory, list '${UNPROVEN}${name}' under accept in ${acceptFile}`,
+      )
+      .sort();
+  }
+}
