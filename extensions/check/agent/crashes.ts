@@ -10,7 +10,7 @@ import { userLinesIn } from './stacks.ts';
 
 /**
  * Keeps the process alive and usable during experiments. An error that would end it is reported as a crash, and never
- * reaches the test runner.
+ * reaches the test runner. One that a test's own request causes is reported too, but takes its course.
  */
 export class CrashGuard {
   readonly pooledClients = new PooledClients();
@@ -32,19 +32,34 @@ export class CrashGuard {
       const [event, error, origin] = args;
       // Bluebird emits this event itself, and only logs the error if nobody listens.
       if (event === 'unhandledRejection' && !types.isPromise(origin) && isolation.applies) return true;
-      if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies)
-        return emit(...args);
+      if (event !== 'uncaughtException' && event !== 'unhandledRejection') return emit(...args);
       // With `--unhandled-rejections=strict`, a rejection arrives as an exception.
       const mechanism = CRASH_MECHANISMS[origin === 'unhandledRejection' ? origin : event];
-      // The service's own listener is not called, since it may shut the service down.
-      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error, mechanism);
-      return true;
+      const isUncaught = this.runsTests() || process.listenerCount(event) === 0;
+      if (isolation.applies) {
+        // The service's own listener is not called, since it may shut the service down.
+        if (isUncaught) this.report(error, mechanism);
+        return true;
+      }
+      const request = contexts.getStore()?.line;
+      const isOfNode = event === 'uncaughtException' || types.isPromise(origin);
+      if (
+        request !== undefined &&
+        isUncaught &&
+        isOfNode &&
+        !(this.runsTests() && isFailedExpectation(error))
+      )
+        this.report(error, mechanism, request);
+      return emit(...args);
     });
-    patch(process, 'exit', (_self, args, exit) =>
-      contexts.getStore()?.isCopy === true
-        ? this.report(`exit code ${Number(args[0] ?? 0)}`, CRASH_MECHANISMS.exit)
-        : exit(...args),
-    );
+    patch(process, 'exit', (_self, args, exit) => {
+      const context = contexts.getStore();
+      const code = Number(args[0] ?? 0);
+      if (context?.isCopy === true) return this.report(`exit code ${code}`, CRASH_MECHANISMS.exit);
+      if (context?.isOver === false && code !== 0)
+        this.report(`exit code ${code}`, CRASH_MECHANISMS.exit, context.line);
+      return exit(...args);
+    });
     const { emit } = EventEmitter.prototype as { emit: (this: EventEmitter, ...args: unknown[]) => boolean };
     const handles = (emitter: EventEmitter, args: readonly unknown[]): boolean => this.handles(emitter, args);
     EventEmitter.prototype.emit = function (this: EventEmitter, ...args: unknown[]): boolean {
@@ -75,12 +90,18 @@ export class CrashGuard {
     return this.isInDriver;
   }
 
-  private report(error: unknown, usualMechanism: string): void {
+  private report(error: unknown, usualMechanism: string, request = ''): void {
     const { unhandled } = this;
     const mechanism = unhandled !== null && unhandled.error === error ? unhandled.mechanism : usualMechanism;
     const { message = String(error), stack = '' } = Object(error) as Partial<Error>;
     const [line] = userLinesIn(stack);
     const text = `${message.trim().split('\n')[0]}${line === undefined ? '' : ` at ${relative(process.cwd(), line)}`}`;
-    void this.agent.hub.call('crashed', { error: text, mechanism });
+    void this.agent.hub.call('crashed', { error: text, mechanism, ...(request !== '' && { request }) });
   }
+}
+
+/** A stub or a callback of a test can run in the context of a request, and experiments can make its expectations fail. */
+function isFailedExpectation(error: unknown): boolean {
+  const { name, matcherResult } = Object(error) as { name?: unknown; matcherResult?: unknown };
+  return name === 'AssertionError' || matcherResult !== undefined;
 }

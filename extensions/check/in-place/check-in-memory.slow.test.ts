@@ -109,6 +109,23 @@ describe('the findings', () => {
   );
 
   it(
+    'leave the check incomplete if a crash does not appear again',
+    inVirtualTime(async () => {
+      const routes: MemoryRoutes = {
+        async orders({ query, service }) {
+          await query('update visits set n = n + 1');
+          if (service.copies.length === 2)
+            service.handler.crashed({ error: 'broken', mechanism: 'an uncaught exception' });
+          return 201;
+        },
+      };
+      expect((await check(sending('POST /orders'), {}, { routes })).omissions).toEqual([
+        expect.stringContaining("'unproven crash (broken)'"),
+      ]);
+    }),
+  );
+
+  it(
     'include what lies behind a crash, once that is accepted',
     inVirtualTime(async () => {
       const routes: MemoryRoutes = {

@@ -108,6 +108,7 @@ async function runPasses(
   const results = explorer.results.report(isLeftByStall ? LEFT_BY_STALL : budget.whyLeft);
   const cutShort = isStopped() ? undefined : passes.whyCutShort;
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
+  const unproven = only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : [];
   return {
     system: '',
     source: 'in-place',
@@ -126,8 +127,9 @@ async function runPasses(
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
-    omissions: [...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
+    omissions: [...unproven, ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY))],
     notes: [
+      ...unproven,
       ...passes.notes,
       ...explorer.coverage.notes,
       ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []),

@@ -160,8 +160,8 @@ export interface HubApi {
   begin(request: RequestLine): Promise<{ readonly id: number; readonly isWatched: boolean }>;
   /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
   end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
-  /** Reports an error during experiments that would have ended the process. */
-  crashed(crash: Crash): void;
+  /** Reports an error that ends a service's process. */
+  crashed(crash: ReportedCrash): void;
   /** Reports that an effect of an experiment, such as a connection or a child process, has been blocked. */
   blocked(description: string): void;
   /** Reports a native addon that may write files, which the agent cannot divert. */
@@ -232,4 +232,10 @@ export interface AgentApi {
   releaseConnections(): boolean;
   /** Does nothing. Its response shows that the event loop is running. */
   ping(): void;
+}
+
+/** A crash in a process of the tests. */
+export interface ReportedCrash extends Crash {
+  /** The method and the path of the test's own request that has caused it. It is absent during experiments. */
+  readonly request?: string;
 }

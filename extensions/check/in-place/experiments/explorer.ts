@@ -12,6 +12,7 @@ import { isIgnored } from '../../experiments/verdict/effects.ts';
 import { isListed, majorFormOf, signatureOf } from '../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
+import { SeenFailures } from '../../search/seen-failures.ts';
 import { isInShard, ownsLimits, ownsRaces, routesOf, sequentialPartOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { UntestedRoutes } from '../../untested-routes.ts';
@@ -19,7 +20,7 @@ import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
-import type { RequestLine } from '../../agent/messages/messages.ts';
+import type { ReportedCrash, RequestLine } from '../../agent/messages/messages.ts';
 import { Confirmations, asUnconfirmed } from './confirmations.ts';
 import { History } from './history.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
@@ -31,6 +32,7 @@ import { replay, timingOf, whatIsBlocked, whyUnusable, withLikelyCause } from '.
 import { RouteCoverage } from './route-coverage.ts';
 import { RoutePairs } from './route-pairs.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
+import { recordCrash } from './record-crash.ts';
 import { UninterruptedCalls } from './uninterrupted-calls.ts';
 
 /**
@@ -80,6 +82,7 @@ export interface ExplorerOptions {
 export class Explorer implements RequestListener {
   readonly results: Results;
   readonly confirmations = new Confirmations();
+  readonly failures = new SeenFailures();
   readonly coverage = new RouteCoverage();
   readonly uninterrupted = new UninterruptedCalls();
   readonly untested = new UntestedRoutes();
@@ -189,6 +192,10 @@ export class Explorer implements RequestListener {
   miss(workspace: object, line: RequestLine, reason: string): void {
     this.requests += 1;
     this.coverage.miss(this.guessRoute(line, this.histories.get(workspace)?.steps.at(-1)?.before), reason);
+  }
+
+  crashed(crash: ReportedCrash): void {
+    recordCrash(crash, this, (line) => this.guessRoute(line));
   }
 
   /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
@@ -469,6 +476,7 @@ export class Explorer implements RequestListener {
     const undecided = relevant.filter((finding) => confirmations.isUndecided(finding));
     const standing = [...confirmed, ...undecided.map(asUnconfirmed)];
     this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, standing);
+    this.failures.explain(standing);
     this.traits.hasLeaked ||= standing.some(({ kind }) => kind === 'no-recovery');
     options.onProgress();
     return end;

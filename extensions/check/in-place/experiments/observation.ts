@@ -1,5 +1,5 @@
 import type { Step } from '../../experiments/flow/step.ts';
-import type { RequestLine } from '../../agent/messages/messages.ts';
+import type { ReportedCrash, RequestLine } from '../../agent/messages/messages.ts';
 import type { UntestedRoutes } from '../../untested-routes.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 
@@ -37,6 +37,8 @@ export interface RequestListener {
   wantsFiles(line: RequestLine): boolean;
   /** Records a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
   observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null;
+  /** Records a crash, whether or not experiments are running. */
+  crashed(crash: ReportedCrash): void;
   /** Records a request that could not be watched. */
   miss(workspace: object, line: RequestLine, reason: string): void;
 }

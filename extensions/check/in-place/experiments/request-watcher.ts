@@ -3,13 +3,12 @@ import type { Micros } from '../../../../sim/index.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { isMeantToRead, isSuccess, statusOf } from '../../experiments/flow/step.ts';
 import { Actor } from '../../experiments/lab/actor.ts';
-import type { Crash } from '../../experiments/lab/lab.ts';
 import { routeWithPattern } from '../../experiments/plan/routes.ts';
 import { refusalOf } from '../../experiments/probes/refusal.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import type { Exchange, RequestLine } from '../../agent/messages/messages.ts';
+import type { Exchange, ReportedCrash, RequestLine } from '../../agent/messages/messages.ts';
 import { BACKGROUND_SILENCE, InPlaceLab } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { WatchedData } from './watched-data.ts';
@@ -141,8 +140,9 @@ export class RequestWatcher implements RequestHandler {
     }
   }
 
-  crashed(crash: Crash): void {
-    this.lab?.crashed(crash);
+  crashed(crash: ReportedCrash): void {
+    this.options.listener.crashed(crash);
+    if (crash.request === undefined) this.lab?.crashed(crash);
   }
 
   blocked(description: string): void {

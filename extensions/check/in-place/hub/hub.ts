@@ -5,7 +5,6 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { discardMail } from '../../../programs/api/sandbox.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import type { Crash } from '../../experiments/lab/lab.ts';
 import { CopyRefusal, Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
@@ -23,6 +22,7 @@ import type {
   Target,
   TestFileEvent,
   WriteOrigin,
+  ReportedCrash,
 } from '../../agent/messages/messages.ts';
 import { RemoteAgent } from './agents.ts';
 import { ProxiedConnection } from './proxied-connection.ts';
@@ -33,7 +33,7 @@ import { Workspaces } from './workspaces.ts';
 export interface RequestHandler {
   begin(agent: RemoteAgent, request: Parameters<HubApi['begin']>[0]): ReturnType<HubApi['begin']>;
   end(request: Parameters<HubApi['end']>[0]): Promise<void>;
-  crashed(crash: Crash): void;
+  crashed(crash: ReportedCrash): void;
   blocked(description: string): void;
 }
 
