@@ -1,5 +1,7 @@
 import { basename } from 'node:path/posix';
+import { START_OF_RUN } from '../../../../../sim/format/text/run-times.ts';
 import { Description, FILE_TYPES, O } from '../description.ts';
+import { MAX_DESCRIPTORS } from '../descriptors.ts';
 import { ERRNO } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import type { Entry } from './folder-entries.ts';
@@ -83,6 +85,12 @@ function contentOf(process: LinuxProcess, path: string): string | Entry[] | unde
       return '0::/\n';
     case '/proc/self/fd':
       return descriptors.all.map((each) => ({ name: `${each}`, id: each + 1, mode: FILE_TYPES.link }));
+    case '/proc/self/limits':
+      return `Limit  Soft Limit  Hard Limit  Units\nMax open files  ${MAX_DESCRIPTORS}  ${MAX_DESCRIPTORS}  files\nMax address space  unlimited  unlimited  bytes\n`;
+    case '/proc/self/net/netstat':
+      return 'IpExt: InOctets OutOctets\nIpExt: 0 0\n';
+    case '/proc/stat':
+      return `cpu ${' 0'.repeat(10)}\nbtime ${START_OF_RUN / 1000}\n`;
     case '/proc/self/mountinfo':
       return '1 1 0:1 / / rw - ext4 /dev/vda rw\n2 1 0:2 / /proc rw - proc proc rw\n3 1 0:3 / /sys ro - sysfs sysfs ro\n';
     case '/proc/self/stat': {
