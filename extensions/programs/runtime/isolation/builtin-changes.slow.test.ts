@@ -108,3 +108,14 @@ it("freezes a program's own objects", async () => {
   const code = 'console.log(Object.isFrozen(Object.freeze({ a: 1 })), Object.freeze(1));';
   expect(await logsOf(join(temporaryProject({ 'main.cjs': code }), 'main.cjs'))).toEqual(['true 1']);
 });
+
+it('lets a deep freeze end that reaches a built-in class', async () => {
+  const code = `const freeze = (value) => {
+      Object.freeze(value);
+      for (const key of ['type', 'prototype', 'constructor'])
+        if (Object.hasOwn(value, key) && !Object.isFrozen(value[key])) freeze(value[key]);
+    };
+    freeze({ type: Number });
+    console.log('frozen');`;
+  expect(await logsOf(join(temporaryProject({ 'main.cjs': code }), 'main.cjs'))).toEqual(['frozen']);
+});
