@@ -19,6 +19,7 @@ const USES = [
   "try { fs.readFileSync('/proc/7/status'); } catch {}",
   "fs.readFile('/proc/7/status', () => {})",
   "fs.promises.readFile('/proc/7/status').catch(() => {})",
+  "fs.createReadStream('/proc/7/status').on('error', () => {})",
   "fs.existsSync('/proc/7/status')",
 ];
 

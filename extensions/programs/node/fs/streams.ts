@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import type { PathLike, ReadStream, WriteStream } from 'node:fs';
 import { makeCallable } from '../internal/callable-class.ts';
+import { reportKernelFile } from './kernel-files.ts';
 
 type StreamClass<S> = new (path: PathLike, options?: object) => S;
 
@@ -21,6 +22,8 @@ export function fileStreams(withCalls: (options: unknown) => object): FileStream
     ReadStream: makeCallable(
       class ReadStream extends RealReadStream {
         constructor(path: PathLike, options?: unknown) {
+          // The file is opened later, when the caller is unknown.
+          reportKernelFile(path);
           super(path, withCalls(options));
         }
       },
