@@ -15,10 +15,8 @@ import { awaitsSilence, endOfSilence } from './silent-connections.ts';
 /** The keys of the faults that send a program its signal. */
 const STOPPING_KEYS = ['crash', 'kill', 'upgrade', 'downgrade'];
 
-/** The keys of the faults that only hold up messages, so that a program which waits for none cannot notice them. */
-const DELAYING_KEYS = ['pause', 'partition', 'isolate', 'cut', 'flap', 'clog', 'slow', 'lossy'];
-
-const CONNECTION_CHANGES = ['syn', 'fin', 'rst'];
+/** The keys of the faults of a disk. They hold up no message, and a program that they hit has another excuse. */
+const DISK_KEYS = ['diskFull', 'syncError'];
 
 /** A shutdown that waits for a peer this long without a break is being held up. */
 const MIN_WAIT = SECOND;
@@ -33,8 +31,8 @@ interface Shutdown {
   hasVanishedClient: boolean;
   /** The ports of its connections to servers. */
   readonly ports: Set<number>;
-  /** The servers to which it has had a connection. */
-  readonly servers: Set<NodeIndex>;
+  /** The servers whose responses it has awaited. */
+  readonly awaited: Set<NodeIndex>;
   /** The clients that were connected after its last step. */
   clients: readonly NodeIndex[];
   /** The clients whose connections have stayed open for `MIN_WAIT` after the signal. */
@@ -53,8 +51,8 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly heldUpAt = new Map<NodeIndex, Micros>();
   /** When each node's program has last failed to reach a server. */
   private readonly unreachedAt = new Map<NodeIndex, Micros>();
-  /** When each node's program has last opened or closed a connection, apart from its exit, or sent a datagram. */
-  private readonly changedAt = new Map<NodeIndex, Micros>();
+  /** When each node has last opened or lost a connection to each server, or sent it a datagram. */
+  private readonly interruptedAt = new Map<NodeIndex, Map<NodeIndex, Micros>>();
   private readonly shutdowns = new WeakMap<RunningProgram, Shutdown>();
   /** When each mock has last injected a fault. */
   private readonly mockFaults = new Map<NodeIndex, Micros>();
@@ -71,9 +69,14 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     else if ((note as UnreachedNote | null)?.kind === 'unreached') this.unreachedAt.set(node, this.view.now);
   }
 
-  onSend(from: NodeIndex, _to: NodeIndex, payload: unknown): void {
-    if (isSegment(payload) && !CONNECTION_CHANGES.includes(payload.kind)) return;
-    if (programOf(this.view.state(from))?.hasTerminated === false) this.changedAt.set(from, this.view.now);
+  onSend(from: NodeIndex, to: NodeIndex, payload: unknown): void {
+    if (!isSegment(payload)) return this.interrupt(from, to);
+    if (payload.kind === 'syn') return this.interrupt(from, to);
+    if (payload.kind !== 'fin' && payload.kind !== 'rst') return;
+    if (payload.to === 'client') return this.interrupt(to, from);
+    const client = programOf(this.view.state(from));
+    // It closes its connections in any shutdown.
+    if (client?.hasTerminated === false && client.termination.signalledAt === null) this.interrupt(from, to);
   }
 
   onRequest(node: NodeIndex): void {
@@ -87,9 +90,9 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     if (this.hasDamagedConnection(node, program)) this.heldUpAt.set(node, this.view.now);
     const shutdown = this.shutdownOf(program);
     const connections = program.kernel.ports.established.filter(({ side }) => side === 'client');
-    for (const { sender, peer } of connections) {
+    for (const { sender, peer, awaitsResponse } of connections) {
       shutdown.ports.add(sender);
-      shutdown.servers.add(peer);
+      if (awaitsResponse) shutdown.awaited.add(peer);
     }
     if (this.view.localClock(node) - program.termination.signalledAt >= MIN_WAIT)
       for (const client of shutdown.clients) shutdown.lateClients.add(client);
@@ -107,28 +110,30 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
 
   isDisturbed(node: NodeIndex, program: RunningProgram, signalledAt: Micros): boolean {
     const { view, contacts } = this;
-    const ownSignals = STOPPING_KEYS.map((key) => `${key} ${view.name(node)}`);
+    const unrelated = [...STOPPING_KEYS, ...DISK_KEYS].map((key) => `${key} ${view.name(node)}`);
     const faultsSince = (since: Micros, isAmong: (other: NodeIndex) => boolean): readonly FaultPeriod[] =>
       this.periods
         .touching(isAmong, contacts)
-        .filter(({ name, until }) => until >= since && !ownSignals.includes(name));
+        .filter(({ name, until }) => until >= since && !unrelated.includes(name));
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
     const shutdown = this.shutdownOf(program);
-    const hasWaited = shutdown.waitsSince !== null || shutdown.longestWait > 0;
-    // A connection that an earlier timeout has closed makes a call fail at once.
-    const mayNotice = ({ name, from }: FaultPeriod): boolean =>
-      hasWaited ||
-      !DELAYING_KEYS.includes(name.split(' ')[0] ?? '') ||
-      (this.changedAt.get(node) ?? -Infinity) >= from;
-    const called = contacts.calledBy(node);
-    if (faultsSince(signalledAt, (other) => called.has(other) || shutdown.servers.has(other)).some(mayNotice))
-      return true;
-    if (view.now - signalledAt >= MIN_WAIT) {
-      // Its own pause, or a client that cannot finish, uses up its grace period.
-      const awaited = new Set([node, ...shutdown.clients, ...shutdown.lateClients]);
-      if (shutdown.hasVanishedClient || faultsSince(signalledAt, (other) => awaited.has(other)).length > 0)
-        return true;
-    }
+    /** Returns the faults since the signal on the way to a server, or behind it. */
+    const faultsBehind = (server: NodeIndex): readonly FaultPeriod[] => {
+      const behind = contacts.calledBy(server);
+      return faultsSince(signalledAt, (other) => other === node || behind.has(other)).filter(
+        ({ name }) => name !== `pause ${view.name(node)}`,
+      );
+    };
+    if ([...shutdown.awaited].some((server) => faultsBehind(server).length > 0)) return true;
+    // A connection that the fault or an earlier timeout has closed makes a call fail at once.
+    for (const [server, at] of this.interruptedAt.get(node) ?? [])
+      if (faultsBehind(server).some(({ from }) => at >= from)) return true;
+    if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
+    // Its own pause, or a client that cannot finish, uses up its grace period.
+    const local = new Set([node, ...shutdown.clients, ...shutdown.lateClients]);
+    const isLong = ({ from, until }: FaultPeriod): boolean =>
+      Math.min(until, view.now) - Math.max(from, signalledAt) >= MIN_WAIT;
+    if (faultsSince(signalledAt, (other) => local.has(other)).some(isLong)) return true;
     const isStalled =
       (this.unreachedAt.get(node) ?? -Infinity) >= signalledAt || this.longestWaitOf(shutdown) >= MIN_WAIT;
     if (!isStalled) return false;
@@ -147,13 +152,17 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     );
   }
 
+  private interrupt(client: NodeIndex, server: NodeIndex): void {
+    this.interruptedAt.getOrInsert(client, new Map()).set(server, this.view.now);
+  }
+
   private shutdownOf(program: RunningProgram): Shutdown {
     const shutdown = this.shutdowns.get(program) ?? {
       waitsSince: null,
       longestWait: 0,
       hasVanishedClient: false,
       ports: new Set(),
-      servers: new Set(),
+      awaited: new Set(),
       clients: [],
       lateClients: new Set(),
     };

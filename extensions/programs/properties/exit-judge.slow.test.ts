@@ -326,3 +326,41 @@ it.each<[string, string | undefined, string, Fault]>([
   });
   expect(run.violation?.property).toBe(property);
 });
+
+const ECHO =
+  "import net from 'node:net'; net.createServer((s) => s.on('error', () => {}).on('data', () => s.write('!'))).listen(80);";
+
+it.each<[string, string, Fault]>([
+  [
+    'exits at once while its syncs would fail',
+    'process.exit(1)',
+    { kind: 'syncError', node: 'app', for: 15 * SECOND },
+  ],
+  [
+    'exits at once while an idle server has no power',
+    'process.exit(1)',
+    { kind: 'crash', node: 'idle', for: 15 * SECOND },
+  ],
+  ['calls another server than the paused one', `used.write('?'); ${FORCED_EXIT}`, pauseOf('idle')],
+  [
+    'only closes its connection to a paused server',
+    'idle.destroy(); setTimeout(() => process.exit(1), 10)',
+    pauseOf('idle'),
+  ],
+  ['outlasts its own short pause', FORCED_EXIT, { kind: 'pause', node: 'app', for: 10.01 * SECOND }],
+])('does not excuse a shutdown that %s', async (_name, handler, fault) => {
+  const app = programWith(`import net from 'node:net';
+    let used, idle;
+    process.on('SIGTERM', () => { ${handler} });
+    setTimeout(() => ([used, idle] = ['used', 'idle'].map((host) => net.connect(80, host).on('error', () => {}).resume())), 1000);`);
+  const nodes = { app, used: programWith(ECHO), idle: programWith(ECHO) };
+  const run = await observedRun(defineSystem({ nodes, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault }, STOP],
+  });
+  expect(run.violation?.property).toBe('no-crash');
+});
+
+it('a full disk that has room again does not excuse an exit with another error', async () => {
+  const action = `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch {} setTimeout(() => { ${GIVING_UP} }, 8000);`;
+  expect((await workerThat(action, {}, FULL_DISK)).violation?.property).toBe('no-crash');
+});

@@ -46,6 +46,8 @@ const MAX_SHUTDOWN = 60 * SECOND;
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
+const NO_SPACE = /ENOSPC|no space left|disk is full/i;
+
 /** Judges the exits with an error that have not failed the run by themselves, as an uncaught error does. */
 export class ExitJudge implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
@@ -111,7 +113,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       if (isBlanket) return excuse(DECLARED_EXIT, seen);
       if (shutdown <= MAX_SHUTDOWN && this.shutdowns.isDisturbed(node, program, view.now - shutdown))
         return excuse(SHUTDOWN, seen);
-      if (this.hasDiskFailed(node, program)) return excuse(DISK_FAILED, seen);
+      if (this.hasDiskFailed(node, program, logged)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {
         if (!this.hasFault && !this.unreached.has(node)) this.unexplained.set(node, seen);
         return excuse(FAILED_START, seen);
@@ -135,12 +137,13 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
   }
 
-  private hasDiskFailed(node: NodeIndex, { files }: RunningProgram): boolean {
+  private hasDiskFailed(node: NodeIndex, { files }: RunningProgram, logged: string | null): boolean {
     const now = this.view.localClock(node);
     return (
       this.view.now - (this.failedSyncs.get(node) ?? -Infinity) <= MAX_LOG_AGE ||
       [files.disk, ...files.mounts.values()].some(
-        ({ ranOutAt }) => now - (ranOutAt ?? -Infinity) <= MAX_LOG_AGE,
+        ({ ranOutAt, isFull }) =>
+          now - (ranOutAt ?? -Infinity) <= MAX_LOG_AGE && (isFull || NO_SPACE.test(logged ?? '')),
       )
     );
   }
