@@ -61,6 +61,7 @@ export class SessionScheduler {
   private readonly clients: ClientSessions;
   private readonly relay: ResponseRelay;
   private sessions: Session[] = [];
+  private readonly resumed: Session[] = [];
   private sessionCount = 0;
 
   constructor(
@@ -187,12 +188,14 @@ export class SessionScheduler {
    * blocked, until none is left. A resumed session may wake further ones.
    */
   async resumeBlocked(): Promise<void> {
+    do for (const session of this.resumed.splice(0)) await this.serve(session);
     while (await this.resumeNext());
   }
 
   /**
-   * Resumes the longest-blocked session that another process has woken and that has at least `signals`
-   * unhandled signals, and serves its client's queued requests. Returns whether there was such a session.
+   * Completes the statement of the longest-blocked session that another process has woken and that has at least
+   * `signals` unhandled signals. Returns whether there was such a session. Its client's queued requests wait for
+   * {@link resumeBlocked}, because they would race with a standby's replay.
    */
   async resumeNext(signals = 0): Promise<boolean> {
     const next = findWokenSession(this.data.server, this.sessions, signals);
@@ -200,8 +203,13 @@ export class SessionScheduler {
     await this.tasks.checkCommits();
     signal(next.state.realPid, 'SIGCONT');
     await this.relay.awaitAndForwardResponse(next.session);
-    await this.serve(next.session);
+    this.resumed.push(next.session);
     return true;
+  }
+
+  /** Whether a resumed session may have requests that {@link resumeBlocked} has yet to serve. */
+  get hasResumed(): boolean {
+    return this.resumed.length > 0;
   }
 
   /** Whether all sessions that are not stopped have reacted to the signals of other processes. */

@@ -121,3 +121,24 @@ it('counts the 30 s from the time at which the standby fell behind', () =>
     expect(await reading).toBe('40001');
     expect((world.now - start) / 1e6).toBeCloseTo(30, 0);
   }));
+
+it.each([1, 2, 3])(
+  'serves the requests behind a cancelled statement only after the replay (attempt %i)',
+  () =>
+    withStandby({}, async (query, world) => {
+      await query('ann@db', 'create table marks (id int)');
+      await query('ann@db', 'select pg_sleep(1)');
+      const counts = Array<string>(12).fill('select count(*) from marks');
+      const results = world.call(
+        'client',
+        'pipelined',
+        'postgres://bob@replica/shop',
+        'select pg_sleep(60)',
+        ...counts,
+      );
+      await world.sleep('1s');
+      for (const sql of [...CONFLICTS.snapshot.writes, 'insert into marks values (1)'])
+        await query('ann@db', sql);
+      expect(await results).toEqual(['40001', ...Array<string>(12).fill('1')]);
+    }),
+);

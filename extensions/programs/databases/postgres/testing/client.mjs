@@ -50,3 +50,20 @@ export async function inSession(url, sql) {
     return error.code ?? 'disconnected';
   }
 }
+
+/** Sends the statements at once, and returns the first value or the SQLSTATE of each. */
+export async function pipelined(url, ...statements) {
+  const client = new pg.Client(url);
+  await client.connect();
+  const { connection } = client;
+  const results = [];
+  for (const event of ['rowDescription', 'dataRow', 'commandComplete', 'errorMessage', 'readyForQuery'])
+    connection.removeAllListeners(event);
+  connection.on('dataRow', ({ fields }) => results.push(fields[0]));
+  connection.on('errorMessage', ({ code }) => results.push(code));
+  for (const statement of statements) connection.query(statement);
+  await new Promise((resolve) =>
+    connection.on('readyForQuery', () => results.length === statements.length && resolve()),
+  );
+  return results;
+}
