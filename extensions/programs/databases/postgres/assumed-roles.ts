@@ -1,32 +1,49 @@
 import { doubt } from '../../../../sim/checks/property/obligations.ts';
 import { recordObligation } from '../../properties/audit/node-obligations.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Server } from './server.ts';
 
-/**
- * Returns null unless a policy may restrict a role that the schema does not name. Otherwise, it returns a JSON list of the
- * roles for which the simulation is right: those that are declared, and an owner whom no policy restricts. An assumed
- * role is a superuser without BYPASSRLS.
+/*
+ * A user that the schema does not name is assumed to be a superuser, and so bypasses row-level security. That is right only
+ * for the owner of the tables, unless it is forced.
  */
-export const ROLES_WITH_KNOWN_POLICIES = `select (select json_agg(rolname) from pg_roles r
-    where not rolsuper or rolbypassrls or not exists (
-      select from pg_class where relrowsecurity and (relforcerowsecurity or relowner <> r.oid)))::text
-  where exists (select from pg_class c where relrowsecurity and (relforcerowsecurity or exists (
-    select from pg_policy where polrelid = c.oid and 0 = any (polroles))))`;
 
-/** Keeps a run from passing in which a client bypasses row-level security only because its role is assumed. */
-export function doubtAssumedRole(
-  program: RunningProgram,
-  user: string,
-  known: readonly string[] | undefined,
-): void {
-  if (known === undefined || known.includes(user)) return;
-  recordObligation(
-    (node) =>
-      doubt(
-        `the row-level security of ${node}`,
-        `because the schema does not name the role ${user}, which is therefore a superuser`,
-        'Grant that role its rights in the schema. If no policy applies to it, create it with SUPERUSER BYPASSRLS.',
-      ),
-    program,
-  );
+/** An assumed role is a superuser without BYPASSRLS. */
+const IS_DECLARED = 'not rolsuper or rolbypassrls';
+
+/** Returns a JSON list of the roles for which the simulation is right, or null unless a table has row-level security. */
+export const ROLES_WITH_KNOWN_POLICIES = `select (select json_agg(rolname) from pg_roles r
+    where ${IS_DECLARED} or not exists (
+      select from pg_class where relrowsecurity and (relforcerowsecurity or relowner <> r.oid)))::text
+  where exists (select from pg_class where relrowsecurity)`;
+
+const SECURING = /\b(?:enable|force)\s+row\s+level\s+security\b/i;
+const FORCING = /(?<!\bno\s+)\bforce\s+row\s+level\s+security\b/i;
+
+/** Keeps a run from passing in which a user has logged in that bypasses row-level security only by assumption. */
+export function doubtAssumedRoles(program: RunningProgram, { users, knownRoles }: Server): void {
+  if (knownRoles === undefined) return;
+  for (const user of users.difference(new Set(knownRoles))) {
+    const reason = `because the schema does not name the role ${user}, which is therefore a superuser`;
+    const remedy =
+      'Grant that role its rights in the schema. If no policy applies to it, create it with SUPERUSER BYPASSRLS.';
+    recordObligation((node) => doubt(`the row-level security of ${node}`, reason, remedy), program);
+  }
+}
+
+/** Whether a statement turns row-level security on, as a migration at a program's start may. */
+export function securesRows(statement: string): boolean {
+  return SECURING.test(statement);
+}
+
+/** Updates the known roles for the statements with which the owner of a table turns row-level security on. */
+export async function noteSecuredRows(
+  server: Server,
+  owner: string,
+  statements: readonly string[],
+): Promise<void> {
+  const declared = await server.query(`select json_agg(rolname) from pg_roles where ${IS_DECLARED}`);
+  const isExempt =
+    !statements.some((each) => FORCING.test(each)) && server.knownRoles?.includes(owner) !== false;
+  server.knownRoles = [...(JSON.parse(declared ?? '[]') as string[]), ...(isExempt ? [owner] : [])];
 }

@@ -1,5 +1,5 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { doubtAssumedRole } from './assumed-roles.ts';
+import { doubtAssumedRoles } from './assumed-roles.ts';
 import type { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
 import { setKeepAlive, storedAssignments } from './keep-alive-settings.ts';
@@ -33,7 +33,9 @@ export async function logIn(
   const { user = 'postgres' } = settings;
   const { database = user } = settings;
   const server = await data.serverFor(user, database);
-  doubtAssumedRole(program, user, server.knownRoles);
+  session.user = user;
+  server.users.add(user);
+  doubtAssumedRoles(program, server);
   syncMachineFile(data.server, program);
   await asyncCommits.holdIfAsync(settings['options'] ?? '');
   const openBackend = async (): Promise<boolean> => {

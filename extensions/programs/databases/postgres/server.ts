@@ -69,7 +69,9 @@ export class Server {
    * clears it.
    */
   usesAsyncCommit: boolean;
-  readonly knownRoles: DataDirectory['knownRoles'];
+  knownRoles: DataDirectory['knownRoles'];
+  /** The users that have tried to log in. */
+  readonly users = new Set<string>();
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   /** The simulator's own session, opened on first use. Most runs need none. */

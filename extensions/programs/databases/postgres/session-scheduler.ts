@@ -6,6 +6,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { statementMicros } from '../../runtime/windows/latencies.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { signal } from '../shared/real-process.ts';
+import { doubtAssumedRoles, noteSecuredRows, securesRows } from './assumed-roles.ts';
 import type { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
 import { logIn } from './login.ts';
@@ -115,6 +116,11 @@ export class SessionScheduler {
       }
       const statements = statementsIn(exchange, session.prepared);
       if (!statements.every((each) => this.clients.onStatement(session.client, each))) return;
+      const { server } = this.data;
+      if (server !== null && statements.some(securesRows)) {
+        await noteSecuredRows(server, session.user, statements);
+        doubtAssumedRoles(this.program, server);
+      }
       const { kernel } = this.program;
       const micros = session.socket.destroyed ? 0 : statementMicros(kernel);
       const finish = (): void => this.tasks.enqueue(() => this.finishSlow(session));

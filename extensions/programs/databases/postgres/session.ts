@@ -25,6 +25,8 @@ const COMPLETION_MESSAGES = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
 export class Session {
   /** The session's number, assigned in order of connection. */
   readonly id: number;
+  /** The user that its startup message names. */
+  user = '';
   /** The socket for messages. After a TLS handshake, it is no longer `client.socket`. */
   socket: Socket;
   backend: Backend | null = null;
