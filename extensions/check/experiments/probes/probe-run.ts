@@ -301,10 +301,12 @@ export class ProbeRun {
     });
   }
 
-  /** Like {@link evaluate}, but learns the roles of the tables first if a finding about data would be major. */
+  /** Like {@link evaluate}, but learns the roles of the tables first if a finding about data would affect the verdict. */
   async evaluateFully(verdict: Parameters<ProbeRun['evaluate']>[0]): Promise<readonly CheckFinding[]> {
     const findings = this.evaluate(verdict);
-    const dependsOnRoles = findings.some((each) => each.harm > 0 && DATA_KINDS.includes(each.kind));
+    const dependsOnRoles = findings.some(
+      ({ harm, isDoubtful, kind }) => (harm > 0 || isDoubtful === true) && DATA_KINDS.includes(kind),
+    );
     return dependsOnRoles && (await this.learnRoles()) ? this.evaluate(verdict) : findings;
   }
 
