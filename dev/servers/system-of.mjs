@@ -2,7 +2,7 @@ import { SECOND, always, defineSystem } from 'lockstep';
 
 /**
  * Returns a system that is only checked for determinism. Its nodes receive the given requests under the
- * default faults, apart from silent connections, for which the clients have no timeout.
+ * default faults. The default properties are off, because its clients have no timeouts.
  */
 export function systemOf(nodes, requests) {
   const properties = [always('the run goes on', () => true)];
@@ -10,7 +10,7 @@ export function systemOf(nodes, requests) {
     nodes,
     requests,
     properties,
-    faults: { except: ['blackhole'] },
+    defaultProperties: false,
     duration: 12 * SECOND,
     recovery: 8 * SECOND,
   });
