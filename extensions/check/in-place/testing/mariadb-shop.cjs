@@ -54,7 +54,7 @@ async function test() {
     },
   };
   const server = createServer(async (request, response) =>
-    response.writeHead(await routes[request.url]().catch(() => 500)).end(),
+    response.writeHead((await routes[request.url]?.().catch(() => 500)) ?? 404).end(),
   );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const post = async (path) =>

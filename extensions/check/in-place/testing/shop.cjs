@@ -29,6 +29,7 @@ const routes = {
 };
 
 async function handle(path, body) {
+  if (!Object.hasOwn(routes, path)) return [404, {}];
   return routes[path](body).catch((error) => [500, { error: error.message }]);
 }
 
