@@ -15,7 +15,7 @@ export default defineSystem({
         SMTP_URL: 'smtp://mail:1025',
         STRIPE_KEY: 'sk_test_key',
       },
-      restartAfter: '1s',
+      restart: '1s',
     }),
     client: httpClient(),
   },

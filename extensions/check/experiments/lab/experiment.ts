@@ -35,9 +35,9 @@ export interface Outcome {
   readonly wasRestarted: boolean;
 }
 
-/** Whether the service has crashed without a declaration, or has violated a property that held at the start. */
+/** Whether the service has crashed in an experiment, or has violated a property that held at its start. */
 export function isFailure({ crash, violations }: Pick<Outcome, 'crash' | 'violations'>): boolean {
-  return (crash !== null && crash.isDeclared !== true) || violations.some(({ doubt }) => doubt !== 'before');
+  return crash !== null || violations.some(({ doubt }) => doubt !== 'before');
 }
 
 /** One experiment: requests that are sent from a known state. */

@@ -19,8 +19,6 @@ export interface Crash {
   readonly error: string;
   /** How the error has ended the process, such as `a rejected promise has no handler`. */
   readonly mechanism: string;
-  /** Set if the program's option `tolerate` or `restart` allows it. */
-  readonly isDeclared?: true;
 }
 
 /** A timer that the project's own code has set. */
@@ -119,7 +117,7 @@ export interface Lab {
   /** Adds a line to the trace, if there is one. */
   note(text: string): void;
 
-  /** Returns the first crash since the last call, or null. A declared one hides no other. */
+  /** Returns the first crash since the last call, or null. */
   takeCrash(): Crash | null;
   /**
    * Starts the programs that have exited, and waits until the service has finished starting.

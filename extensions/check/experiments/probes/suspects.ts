@@ -1,4 +1,3 @@
-import { isFailure } from '../lab/experiment.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { evaluateFailures } from '../verdict/evaluate-failures.ts';
 import type { ExperimentPlan } from '../verdict/evaluate-failures.ts';
@@ -27,7 +26,7 @@ export class Suspects {
 
   /** Keeps an experiment if it has such a failure. `repeat` runs it again. */
   add(plan: ExperimentPlan, outcome: Outcome, repeat: Suspect['repeat']): void {
-    if (isFailure(outcome) || outcome.violations.length > 0)
+    if (outcome.crash !== null || outcome.violations.length > 0)
       this.all.set(JSON.stringify(plan), { plan, outcome, repeat });
   }
 

@@ -6,7 +6,7 @@ import { defectOf } from './defect.ts';
 import type { Evidence } from './evidence.ts';
 import { crashId, interruptionLabel, raceLabel, responsesOf } from './finding.ts';
 import type { CheckFinding, Trigger } from './finding.ts';
-import { HARM, harmOfCrash } from './harm.ts';
+import { HARM } from './harm.ts';
 
 /** What an experiment does: it sends requests in sequence, or has an interleaving or a fault. */
 export type ExperimentPlan = { readonly sequence: readonly ActorName[] } | Trigger;
@@ -68,7 +68,7 @@ export function evaluateFailures(
       kind: 'crash',
       defect: defectOf('crash'),
       cause: crash.mechanism,
-      harm: harmOfCrash(crash),
+      harm: HARM.crash,
       expected: [],
       seen: seen(`the service exits: ${crash.error}`),
     },

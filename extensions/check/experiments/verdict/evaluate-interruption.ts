@@ -12,7 +12,7 @@ import { areSame } from './effects.ts';
 import type { Evidence } from './evidence.ts';
 import { crashId, interruptionLabel, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
-import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, harmOfCrash, isToggle } from './harm.ts';
+import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { describeBody } from './responses.ts';
 import { hasOnlySpentToken, isIssuedToken } from './tokens.ts';
 
@@ -98,12 +98,7 @@ export function evaluateInterruption(
   if (outcome.crash !== null)
     found.push(
       finding(
-        {
-          id: crashId(outcome.crash),
-          kind: 'crash',
-          harm: harmOfCrash(outcome.crash),
-          defect: defectOf('crash'),
-        },
+        { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash, defect: defectOf('crash') },
         [],
         `the service exits: ${outcome.crash.error}`,
       ),

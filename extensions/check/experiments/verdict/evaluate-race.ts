@@ -12,7 +12,7 @@ import type { Evidence } from './evidence.ts';
 import { crashId } from './finding.ts';
 import type { CheckFinding } from './finding.ts';
 import { formatValue } from './format-values.ts';
-import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, harmOfCrash, isToggle } from './harm.ts';
+import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
 import { fieldOf, findSharedField } from './responses.ts';
@@ -45,12 +45,7 @@ export function evaluateRace(evidence: Evidence, race: Race): CheckFinding | nul
     raceFinding(evidence, race, { id, kind, harm, describe: (of) => (of === outcome ? state : '') });
   if (orders.some(endsBadly)) return null;
   if (outcome.crash !== null)
-    return failure(
-      crashId(outcome.crash),
-      'crash',
-      harmOfCrash(outcome.crash),
-      `the service exits: ${outcome.crash.error}`,
-    );
+    return failure(crashId(outcome.crash), 'crash', HARM.crash, `the service exits: ${outcome.crash.error}`);
   if (Object.values(outcome.statuses).includes(NO_RESPONSE))
     return failure(`hang ${route}`, 'hang', HARM.unavailable);
   if (outcome.hasOpenTransaction && !orders.some(({ hasOpenTransaction }) => hasOpenTransaction))

@@ -1,4 +1,3 @@
-import type { Crash } from '../lab/lab.ts';
 import type { Difference } from './differences.ts';
 import type { Effects } from './effects.ts';
 import { soundsUnimportant } from './names.ts';
@@ -87,9 +86,4 @@ export function harmOf(differences: readonly Difference[], defaultHarm: number):
   if (differences.some(({ data }) => data === 'mock')) return HARM.thirdParty;
   if (differences.every(soundsUnimportant)) return HARM.soundsUnimportant;
   return differences.every(({ data }) => data === 'mail') ? HARM.mail : defaultHarm;
-}
-
-/** A crash that the system declares is minor. */
-export function harmOfCrash({ isDeclared }: Crash): number {
-  return isDeclared === true ? HARM.minor : HARM.crash;
 }

@@ -122,7 +122,6 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
       monitor(view, report) {
         // The search for a witness adds further monitors to the same world.
         const parts = lab.view === null ? [lab.declared.monitor(view), lab.doubts.monitor(view)] : [];
-        if (lab.view === null) lab.services.declaredExits.watch(view);
         lab.view = view;
         lab.report = report;
         return { parts, onNote: (node, note) => lab.onNote(node, note) };
@@ -174,9 +173,8 @@ function inLab(
       const program = kernel?.host.programs.get(kernel.self);
       if (program === undefined) return state;
       lab.afterStep(program, isUsers);
-      const failure = isUsers ? program.termination.takeFailure() : null;
-      if (failure !== null) lab.services.declaredExits.failed.add(program);
-      if (failure?.error instanceof ImpureProcessError) program.termination.failRun(failure.error);
+      const error = isUsers ? program.termination.takeFailure()?.error : undefined;
+      if (error instanceof ImpureProcessError) program.termination.failRun(error);
       return process.settled(state);
     },
   };

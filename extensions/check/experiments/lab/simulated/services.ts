@@ -6,7 +6,6 @@ import { readableLine } from '../../../../programs/runtime/labels/log-lines.ts';
 import { shorten } from '../../../../programs/runtime/labels/short-text.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import type { EndNote } from '../../../../programs/runtime/termination.ts';
-import { DeclaredExits } from './declared-exits.ts';
 import type { Endpoint } from './http-client.ts';
 import { CRASH_MECHANISMS, mechanismOf } from '../crash-mechanisms.ts';
 import { LabError } from '../lab-error.ts';
@@ -30,7 +29,6 @@ export const SECOND_INSTANCE = '-2';
 export class Services {
   /** The latest process of each of the user's nodes. `SimulatedLab.afterStep` enters it. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
-  readonly declaredExits = new DeclaredExits();
   /**
    * The errors with which programs have exited since the last {@link takeCrash}. Kills are not included. A
    * successful `start` discards them, so they must be taken before a restart.
@@ -46,7 +44,6 @@ export class Services {
     const program = this.programs.get(node);
     const typedNote = note as LogNote | EndNote | null;
     if (program === undefined) return null;
-    this.declaredExits.onNote(node, note);
     if (typedNote?.kind === 'log') {
       this.lines.push(`${program.name}: ${readableLine(typedNote.text)}`);
       if (this.lines.length > KEPT_LINES) this.lines.shift();
@@ -62,16 +59,14 @@ export class Services {
       error:
         error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
       mechanism: fatal === null ? otherwise : mechanismOf(fatal.error, fatal.origin),
-      ...(this.declaredExits.allows(node, program, typedNote) && { isDeclared: true }),
     };
     this.crashes.push(crash);
     return crash;
   }
 
-  /** The first crash since the last call, preferably an undeclared one; null if there was none. */
+  /** The first crash since the last call; null if there was none. */
   takeCrash(): Crash | null {
-    const crashes = this.crashes.splice(0);
-    return crashes.find(({ isDeclared }) => isDeclared !== true) ?? crashes[0] ?? null;
+    return this.crashes.splice(0)[0] ?? null;
   }
 
   /** Whether a program has exited, or has been restarted and does not listen yet. */
