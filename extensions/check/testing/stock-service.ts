@@ -91,3 +91,12 @@ export async function checked({
 }
 
 export const PASSED = { verdict: 'passed', ids: [], minor: [] };
+
+/** Source text that runs `code` after a delay. */
+export const later = (seconds: number, code: string): string =>
+  `setTimeout(async () => { ${code} }, ${seconds * 1000});`;
+
+/** The files of a project that accepts these entries. */
+export const accepting = (...entries: readonly string[]): Record<string, string> => ({
+  'lockstep/check.yaml': `accept: ${JSON.stringify(entries)}\n`,
+});

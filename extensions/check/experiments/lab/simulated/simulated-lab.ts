@@ -150,7 +150,7 @@ export class SimulatedLab implements Lab {
 
   onNote(node: NodeIndex, note: unknown): void {
     const crash = this.services.onNote(node, note);
-    if (crash !== null && crash.isDeclared !== true) this.see({ kind: 'crash', crash });
+    if (crash !== null) this.see({ kind: 'crash', crash });
   }
 
   sleep(time: Micros): Promise<void> {
