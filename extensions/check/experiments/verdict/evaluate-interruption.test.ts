@@ -127,7 +127,16 @@ it.each<[string, Case, string[]]>([
       seen: failed([rows('orders', 1, 'pending')]),
       retried: retry(200, [rows('orders', 1, 'pending'), ...order.once]),
     },
-    ['minor half-done'],
+    ['doubtful half-done'],
+  ],
+  [
+    'a success without its key with an expiry',
+    {
+      once: [moved('from', -5), counted(1)],
+      twice: [moved('from', -10), counted(1)],
+      seen: outcome({ A: 200 }, [moved('from', -5)]),
+    },
+    ['doubtful half-done'],
   ],
   [
     'a token that a failed request has consumed',

@@ -154,23 +154,19 @@ export function evaluateInterruption(
       : (isOnlyMail && fault.kind !== 'break-before') || hasSpentToken);
   const losesMail =
     isOnlyMail && isRetryServed && !isHealed && major.some(({ kind }) => kind === 'missing rows');
-  // A key that should have been deleted or changed may be a session or a lock, and not a cache entry.
-  const isStale = (each: Difference): boolean =>
-    each.expires &&
-    (each.kind === 'not deleted' || each.kind === 'value') &&
-    !roles.isCounter(each) &&
-    !isMiddleware(each);
-  // The data stay half done unless the client retries, although one transaction could hold all of them.
-  const needsRetry =
-    isHealed &&
+  // A key with an expiry may be a session or a lock, and not a cache entry. So may what the route has put into a session.
+  const mayBeNeeded = (each: Difference): boolean => !roles.isCounter(each) && !roles.isMiddleware(each);
+  // A part of the failed request stays, although one transaction could hold all of it.
+  const lacksTransaction =
+    isFailed &&
     major.length > 0 &&
     significant(differencesOf(seen, new Map())).some((each) => !isMiddleware(each)) &&
     differencesOf(done, new Map()).every((each) => each.data === 'sql' || isMiddleware(each));
   const isDoubtful =
     losesMail ||
     hasSpentToken ||
-    needsRetry ||
-    (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(isStale)));
+    lacksTransaction ||
+    (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(mayBeNeeded)));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
@@ -201,7 +197,7 @@ export function evaluateInterruption(
         id: `half-done ${route}`,
         kind: 'half-done',
         harm,
-        ...(isDoubtful && { isDoubtful }),
+        ...(isDoubtful && harm === HARM.minor && { isDoubtful }),
         ...middlewareAlias('half-done', reported, isMiddleware),
       },
       [...described.values()],

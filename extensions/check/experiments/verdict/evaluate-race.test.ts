@@ -361,3 +361,9 @@ it('doubts a race in which the refused request has sent a mail too', () => {
   const finding = evaluate({ once, twice: outcome(FIRST, once), seen });
   expect(finding).toMatchObject({ harm: 0, isDoubtful: true });
 });
+
+it('doubts a race in which the refused request has left a row that differs', () => {
+  const once = [paid, rows('orders', 'paid')];
+  const seen = outcome(FIRST, [paid, rows('orders', 'paid', 'pending')]);
+  expect(evaluate({ once, twice: outcome(FIRST, once), seen })).toMatchObject({ harm: 0, isDoubtful: true });
+});

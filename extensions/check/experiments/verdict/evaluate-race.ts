@@ -128,7 +128,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
     differences,
     ...(alone !== undefined && { alone }),
   });
-  return major.some(({ data }) => isToggledOnce || data === 'mail') ? doubtful(finding) : finding;
+  return major.length > 0 ? doubtful(finding) : finding;
 }
 
 /** Evaluates an interleaving whose data are right. */
