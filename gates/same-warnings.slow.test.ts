@@ -102,15 +102,9 @@ it('a pass prints one line with the runs, faults and checks that the runs had', 
   expect(text).toMatch(new RegExp(`^PASSED {2}a pass prints [^\\n]*: 3 runs, 3 faults, ${checks} checks$`));
 });
 
-it('a budget that ends a gate before its runs gives a warning with both numbers, and no failure', async () => {
+it('a budget that ends a gate before its runs leaves it incomplete, with both numbers', async () => {
   const options = { runs: 1_000_000, budget: '1ms', requireComplete: true };
-  let problem: string | null = '';
-
-  const text = await printedBy(
-    async () => (problem = await runGate(counterSystem, options, NO_OVERRIDES, LOCATION)),
+  expect(await runGate(counterSystem, options, NO_OVERRIDES, LOCATION)).toMatch(
+    /^INCOMPLETE[^]*its budget left time for \d+ runs? of 1,000,000/,
   );
-
-  expect(problem).toBeNull();
-  const made = /^PASSED {2}warnings: (\d+ runs?),/.exec(text)?.[1];
-  expect(warningsIn(text)).toContain(`its budget has ended the gate after ${made} of 1,000,000`);
 });

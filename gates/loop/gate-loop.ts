@@ -94,8 +94,10 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   if (budget.wasCut) {
     const cut = `the test's time limit left time for ${made}. Raise its timeout: test(name, { timeout: 0 }, …).`;
     evidence.tally.addDoubts([doubt(THE_GATE, cut)]);
+  } else if (total !== null && hashes.length < total) {
+    const cut = `its budget left time for ${made}. Raise it, or leave out runs to make as many as it allows.`;
+    evidence.tally.addDoubts([doubt(THE_GATE, cut)]);
   }
-  const isShort = !budget.wasCut && total !== null && hashes.length < total;
   const recheck = yield* awaited(subject.recheck?.());
   if (typeof recheck === 'string') return end(recheck);
   const { programs } = evidence.tally.state().evidence;
@@ -106,10 +108,7 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     isSingleRun: terms.isSingleRun && (terms.exercise ?? []).length === 0 && !programs.some(neverRuns),
     requiresComplete: requireComplete,
     recheck,
-    warnings: [
-      ...(isShort ? [`its budget has ended the gate after ${made}`] : []),
-      ...(subject.warnings?.() ?? []),
-    ],
+    warnings: subject.warnings?.() ?? [],
   });
   return end(fails ? text : null, text);
 }
