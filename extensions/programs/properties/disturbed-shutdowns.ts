@@ -5,6 +5,7 @@ import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
+import type { StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import type { Contacts } from './contacts.ts';
 import { ProgramFaultPeriods } from './program-fault-periods.ts';
@@ -64,7 +65,12 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     this.contacts = contacts;
   }
 
+  onStart(node: NodeIndex): void {
+    this.interruptedAt.delete(node);
+  }
+
   onNote(node: NodeIndex, note: unknown): void {
+    if ((note as StartNote | null)?.kind === 'start') this.onStart(node);
     if (isServiceFault(note)) this.mockFaults.set(node, this.view.now);
     else if ((note as UnreachedNote | null)?.kind === 'unreached') this.unreachedAt.set(node, this.view.now);
   }
@@ -108,7 +114,13 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
       : null;
   }
 
-  isDisturbed(node: NodeIndex, program: RunningProgram, signalledAt: Micros): boolean {
+  /** `hasLoggedError` says whether the program has logged an error since its signal. */
+  isDisturbed(
+    node: NodeIndex,
+    program: RunningProgram,
+    signalledAt: Micros,
+    hasLoggedError: boolean,
+  ): boolean {
     const { view, contacts } = this;
     const unrelated = [...STOPPING_KEYS, ...DISK_KEYS].map((key) => `${key} ${view.name(node)}`);
     const faultsSince = (since: Micros, isAmong: (other: NodeIndex) => boolean): readonly FaultPeriod[] =>
@@ -127,7 +139,8 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     if ([...shutdown.awaited].some((server) => faultsBehind(server).length > 0)) return true;
     // A connection that the fault or an earlier timeout has closed makes a call fail at once.
     for (const [server, at] of this.interruptedAt.get(node) ?? [])
-      if (faultsBehind(server).some(({ from }) => at >= from)) return true;
+      if ((at >= signalledAt || hasLoggedError) && faultsBehind(server).some(({ from }) => at >= from))
+        return true;
     if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
     // Its own pause, or a client that cannot finish, uses up its grace period.
     const local = new Set([node, ...shutdown.clients, ...shutdown.lateClients]);

@@ -360,7 +360,27 @@ it.each<[string, string, Fault]>([
   expect(run.violation?.property).toBe('no-crash');
 });
 
-it('a full disk that has room again does not excuse an exit with another error', async () => {
-  const action = `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch {} setTimeout(() => { ${GIVING_UP} }, 8000);`;
+it.each([2, 8])('a full disk does not excuse an exit with another error %i s later', async (seconds) => {
+  const action = `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch {} setTimeout(() => { ${GIVING_UP} }, ${seconds * 1000});`;
   expect((await workerThat(action, {}, FULL_DISK)).violation?.property).toBe('no-crash');
 });
+
+it.each([
+  ['without an error', '', 'no-crash'],
+  ['after an error', "console.error('the connection is closed');", undefined],
+])(
+  'judges a shutdown that fails at once %s, long after it has given up on a paused server',
+  async (_name, log, property) => {
+    const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${log} process.exit(1); });
+    setInterval(() => {}, 60_000);
+    setTimeout(() => { const socket = net.connect(80, 'peer'); setTimeout(() => socket.destroy(), 500); }, 6000);`);
+    const run = await observedRun(
+      defineSystem({ nodes: { app, peer: programWith(ECHO) }, duration: 40 * SECOND }),
+      {
+        faults: [{ at: 5 * SECOND, fault: pauseOf('peer') }, STOP],
+      },
+    );
+    expect(run.violation?.property).toBe(property);
+  },
+);

@@ -46,7 +46,7 @@ const MAX_SHUTDOWN = 60 * SECOND;
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
-const NO_SPACE = /ENOSPC|no space left|disk is full/i;
+const DISK_ERROR = /ENOSPC|\bEIO\b|no space left|disk|i\/o error|input\/output error|\bf?sync\b/i;
 
 /** Judges the exits with an error that have not failed the run by themselves, as an uncaught error does. */
 export class ExitJudge implements Monitor<ProcessTypes> {
@@ -111,7 +111,10 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       return excuse(DECLARED_EXIT, seen);
     if (error === null || !isProgrammingError(error.message)) {
       if (isBlanket) return excuse(DECLARED_EXIT, seen);
-      if (shutdown <= MAX_SHUTDOWN && this.shutdowns.isDisturbed(node, program, view.now - shutdown))
+      if (
+        shutdown <= MAX_SHUTDOWN &&
+        this.shutdowns.isDisturbed(node, program, view.now - shutdown, logged !== null)
+      )
         return excuse(SHUTDOWN, seen);
       if (this.hasDiskFailed(node, program, logged)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {
@@ -137,14 +140,13 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
   }
 
+  /** Whether an exit follows a failed write or sync at once, or after an error that names the disk. */
   private hasDiskFailed(node: NodeIndex, { files }: RunningProgram, logged: string | null): boolean {
     const now = this.view.localClock(node);
-    return (
-      this.view.now - (this.failedSyncs.get(node) ?? -Infinity) <= MAX_LOG_AGE ||
-      [files.disk, ...files.mounts.values()].some(
-        ({ ranOutAt, isFull }) =>
-          now - (ranOutAt ?? -Infinity) <= MAX_LOG_AGE && (isFull || NO_SPACE.test(logged ?? '')),
-      )
+    const age = Math.min(
+      this.view.now - (this.failedSyncs.get(node) ?? -Infinity),
+      ...[files.disk, ...files.mounts.values()].map(({ ranOutAt }) => now - (ranOutAt ?? -Infinity)),
     );
+    return age <= (DISK_ERROR.test(logged ?? '') ? MAX_LOG_AGE : SECOND);
   }
 }
