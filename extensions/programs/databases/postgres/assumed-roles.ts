@@ -21,9 +21,12 @@ const SECURING = /\b(?:enable|force)\s+row\s+level\s+security\b/i;
 const FORCING = /(?<!\bno\s+)\bforce\s+row\s+level\s+security\b/i;
 
 /** Keeps a run from passing in which a user has logged in that bypasses row-level security only by assumption. */
-export function doubtAssumedRoles(program: RunningProgram, { users, knownRoles }: Server): void {
+export async function doubtAssumedRoles(program: RunningProgram, server: Server): Promise<void> {
+  const { users, knownRoles } = server;
   if (knownRoles === undefined) return;
   for (const user of users.difference(new Set(knownRoles))) {
+    // A program may have created the role meanwhile.
+    if ((await declaredRoles(server)).includes(user)) continue;
     const reason = `because the schema does not name the role ${user}, which is therefore a superuser`;
     const remedy =
       'Grant that role its rights in the schema. If no policy applies to it, create it with SUPERUSER BYPASSRLS.';
@@ -42,8 +45,12 @@ export async function noteSecuredRows(
   owner: string,
   statements: readonly string[],
 ): Promise<void> {
-  const declared = await server.query(`select json_agg(rolname) from pg_roles where ${IS_DECLARED}`);
   const isExempt =
     !statements.some((each) => FORCING.test(each)) && server.knownRoles?.includes(owner) !== false;
-  server.knownRoles = [...(JSON.parse(declared ?? '[]') as string[]), ...(isExempt ? [owner] : [])];
+  server.knownRoles = [...(await declaredRoles(server)), ...(isExempt ? [owner] : [])];
+}
+
+async function declaredRoles(server: Server): Promise<readonly string[]> {
+  const names = await server.query(`select json_agg(rolname) from pg_roles where ${IS_DECLARED}`);
+  return JSON.parse(names ?? '[]') as string[];
 }

@@ -35,7 +35,7 @@ export async function logIn(
   const server = await data.serverFor(user, database);
   session.user = user;
   server.users.add(user);
-  doubtAssumedRoles(program, server);
+  await doubtAssumedRoles(program, server);
   syncMachineFile(data.server, program);
   await asyncCommits.holdIfAsync(settings['options'] ?? '');
   const openBackend = async (): Promise<boolean> => {

@@ -119,7 +119,7 @@ export class SessionScheduler {
       const { server } = this.data;
       if (server !== null && statements.some(securesRows)) {
         await noteSecuredRows(server, session.user, statements);
-        doubtAssumedRoles(this.program, server);
+        await doubtAssumedRoles(this.program, server);
       }
       const { kernel } = this.program;
       const micros = session.socket.destroyed ? 0 : statementMicros(kernel);
