@@ -67,6 +67,13 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
     );
   });
 
+  it("if such a crash comes from a request's timer after its experiment", async () => {
+    const handler = `if (++count === 6) ${later(4, THROW)} ${CORRECT}`;
+    expect(await checked({ start: 'let count = 0;', handler })).toMatchObject(
+      incomplete(`'unproven ${CRASH}'`),
+    );
+  });
+
   it('if a request sets a timer that is too long to wait for', async () => {
     expect(await checked({ handler: `${later(3600, THROW)} ${CORRECT}` })).toMatchObject(
       incomplete("'unchecked timers in app.mjs'"),
@@ -78,6 +85,12 @@ describe('a check passes', { timeout: 120_000 }, () => {
   it('a long timer that the accept file allows', async () => {
     const files = accepting('unchecked timers in app.mjs');
     expect(await checked({ handler: `${later(3600, '')} ${CORRECT}`, files })).toMatchObject(PASSED);
+  });
+
+  it('a long timer that does not keep the process alive', async () => {
+    expect(await checked({ handler: `setTimeout(() => {}, 900_000).unref(); ${CORRECT}` })).toMatchObject(
+      PASSED,
+    );
   });
 
   it('a timeout that each request clears', async () => {

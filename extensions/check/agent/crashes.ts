@@ -100,8 +100,18 @@ export class CrashGuard {
   }
 }
 
+const TEST_PATH = /(?:^|[/._-])(?:tests?|specs?|mocks?|e2e)[/._-]/i;
+
 /** A stub or a callback of a test can run in the context of a request, and experiments can make its expectations fail. */
 function isFailedExpectation(error: unknown): boolean {
-  const { name, matcherResult } = Object(error) as { name?: unknown; matcherResult?: unknown };
+  const {
+    name,
+    code,
+    stack = '',
+    matcherResult,
+  } = Object(error) as NodeJS.ErrnoException & { matcherResult?: unknown };
+  // A service can use `node:assert` too.
+  const [line] = code === 'ERR_ASSERTION' ? userLinesIn(stack) : [];
+  if (line !== undefined) return TEST_PATH.test(relative(process.cwd(), line));
   return name === 'AssertionError' || matcherResult !== undefined;
 }

@@ -130,15 +130,6 @@ it.each<[string, Case, string[]]>([
     ['doubtful half-done'],
   ],
   [
-    'a success without its key with an expiry',
-    {
-      once: [moved('from', -5), counted(1)],
-      twice: [moved('from', -10), counted(1)],
-      seen: outcome({ A: 200 }, [moved('from', -5)]),
-    },
-    ['doubtful half-done'],
-  ],
-  [
     'a token that a failed request has consumed',
     {
       once: [token, moved('to', 5)],
@@ -181,7 +172,7 @@ it.each<[string, Case, string[]]>([
       twice: [moved('to', 10), counted(1)],
       seen: outcome({ A: 200 }, [moved('to', 5)]),
     },
-    ['minor half-done'],
+    ['doubtful half-done'],
   ],
   [
     'a mail that is sent again',

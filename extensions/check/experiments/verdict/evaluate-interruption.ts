@@ -166,7 +166,10 @@ export function evaluateInterruption(
     losesMail ||
     hasSpentToken ||
     lacksTransaction ||
-    (!isFailed && (major.length > 0 ? isOnlyMail || isResent : significant(all).some(mayBeNeeded)));
+    (!isFailed &&
+      (major.length > 0
+        ? isOnlyMail || isResent
+        : [...significant(all), ...all.filter(({ expires }) => expires)].some(mayBeNeeded)));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);

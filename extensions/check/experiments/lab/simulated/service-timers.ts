@@ -36,8 +36,8 @@ export class ServiceTimers {
   private readonly causes: Causes;
   private readonly scheduler: () => Scheduler;
   private readonly places = new WeakMap<Timeout, string | null>();
-  /** The requests whose data were restored before their timers fired. */
-  private readonly outdated = new WeakSet<Actor>();
+  /** The requests whose data were restored before their timers fired, with their receipts until then. */
+  private readonly outdated = new WeakMap<Actor, number>();
 
   constructor(services: Services, causes: Causes, scheduler: () => Scheduler) {
     this.services = services;
@@ -45,10 +45,13 @@ export class ServiceTimers {
     this.scheduler = scheduler;
   }
 
-  /** Whether the current step is late work of a request whose data are gone. No real service meets that. */
+  /** Whether the current step is late work of a request that has used a server since its data are gone. No real service meets that. */
   get isOutdatedWork(): boolean {
     const { current } = this.causes;
-    return current !== null && this.outdated.has(current.actor);
+    return (
+      current !== null &&
+      this.causes.receiptsOf(current.actor) > (this.outdated.get(current.actor) ?? Infinity)
+    );
   }
 
   /** Returns the timers of the project's code that concern an experiment with these requests. */
@@ -63,7 +66,8 @@ export class ServiceTimers {
   /** Must be called before the data are restored. */
   beforeRestore(): void {
     for (const { actor, place, timeout } of this.scan())
-      if (actor !== undefined && place !== null && timeout._repeat === null) this.outdated.add(actor);
+      if (actor !== undefined && place !== null && timeout._repeat === null)
+        this.outdated.getOrInsert(actor, this.causes.receiptsOf(actor));
   }
 
   /**
@@ -94,6 +98,8 @@ export class ServiceTimers {
       .flatMap((program) => (program.hasTerminated ? [] : this.timersOf(program)));
     for (const { timeout, left, actor, place } of all) {
       if (left <= MAX_WAIT || actor === undefined || place === null || timeout._repeat !== null) continue;
+      // A program that lets its process exit without a timer, as for the expiry of a cache, does not rely on it.
+      if (!timeout.hasRef()) continue;
       const name = `timers in ${place.replace(/:\d+:\d+$/, '')}`;
       const text = `a request sets a timer at ${place} for more than ten minutes, which Lockstep does not wait for`;
       this.gaps.set(name, { name, text });
