@@ -39,7 +39,7 @@ it('seeds with the default faults find a term that decreases, and the failure sh
 it('the stored failure of a seed decreases a term', () => {
   const { output } = lockstep('--scenario', scenarioFile('term-decreases'), '--no-shrink', '--out', out);
 
-  expect(output).toContain('raft1 goes back from term 4 to term 3.');
+  expect(output).toContain('raft1 goes back from term 3 to term 2.');
 });
 
 it('the stored removals leave the cluster without a leader, and the first screen says why', () => {

@@ -3,14 +3,13 @@
 name: term-decreases
 summary: a member saves a newer term, and then overwrites it with an older one
 system: ../system.ts
-seed: 46
+seed: 15
 network: { latency: 50ms..200ms, order: fifo }
-disk: { latency: 1ms }
+disk: { latency: 0s }
 diskModel: linux
-duration: 40s
+duration: 35.423547s
 recovery: 1s
 faults:
-  - { at: 271ms, diskSlow: { node: raft1, latency: 0s..20s } }
-  - { at: 3.7s, isolate: raft2, for: 5.5s }
-  - { at: 23s, isolate: raft3, for: 5.3s }
-shrunkWith: { simulator: cddf60983155ad70, property: terms-never-decrease, go: go1.26.8 }
+  - { at: 340.376ms, diskSlow: { node: raft1, latency: 0s..20s } }
+  - { at: 5.190697s, isolate: raft2, for: 4.31475s }
+shrunkWith: { simulator: 72c3cedbe22e60f5, property: terms-never-decrease, go: go1.27.5 }
