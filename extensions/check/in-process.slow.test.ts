@@ -219,7 +219,9 @@ it.each([
     "db.prepare('update limits set daily = daily + 50').run();",
     `{ db.exec('insert or replace into limits values (2, 5)'); setTimeout(() => db.exec('update limits set daily = 5'), ${delay}); }`,
   );
-  const report = await check(REQUEST, project({ flow: FLOW, files: { 'app.cjs': service } }).host);
+  // A kill between the two writes leaves the request half done.
+  const files = { 'app.cjs': service, 'lockstep/check.yaml': 'accept: [half-done PUT /limit]\n' };
+  const report = await check(REQUEST, project({ flow: FLOW, files }).host);
   expect(report).toMatchObject({ omissions, findings: [] });
   expect(checkVerdict(report).isComplete).toBe(omissions.length === 0);
 });

@@ -48,7 +48,7 @@ const routes = {
 
 const isTest = process.argv[2] === 'test';
 const server = createServer(async (request, response) =>
-  response.writeHead(await routes[request.url]().catch(() => 503)).end(),
+  response.writeHead((await routes[request.url]?.().catch(() => 503)) ?? 404).end(),
 );
 server.listen(isTest ? 0 : 8080, isTest ? '127.0.0.1' : undefined, async () => {
   if (!isTest) return;
