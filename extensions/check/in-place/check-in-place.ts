@@ -7,6 +7,7 @@ import { EMPTY_COPY, LEFT_BY_STALL } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { withRelativeLines } from '../experiments/verdict/calls/reported-calls.ts';
 import { shownId } from '../experiments/verdict/finding.ts';
+import { describeLeftOut } from '../left-out.ts';
 import { reported } from '../search/results.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
@@ -16,6 +17,11 @@ import { Explorer } from './experiments/explorer.ts';
 import { describeMissing } from './command/held-effects.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
+
+const STALLS = {
+  name: 'stalls',
+  text: 'a process has hung after a fault, which may be a bug of the service, of a library or of the tests',
+};
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
@@ -108,7 +114,11 @@ async function runPasses(
   const results = explorer.results.report(isLeftByStall ? LEFT_BY_STALL : budget.whyLeft);
   const cutShort = isStopped() ? undefined : passes.whyCutShort;
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
-  const unproven = only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : [];
+  const gaps = passes.stalls.length > 0 ? [STALLS] : [];
+  const unproven = [
+    ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
+    ...describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile).omissions,
+  ];
   return {
     system: '',
     source: 'in-place',

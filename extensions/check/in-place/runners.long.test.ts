@@ -297,7 +297,7 @@ it.each([
   ['node --test --test-concurrency=1 *.test.js', REQUIRE_IT],
 ])('checks the file after one that a fault has stalled: %s', async (runner, prelude) => {
   const result = await servers.check(stallingProject(prelude), runner, '--max-silence', '15s');
-  expect(result).toMatchObject({ ids: [SHOP_RACE], complete: true, stalls: STALL_IN_A });
+  expect(result).toMatchObject({ ids: [SHOP_RACE], complete: false, stalls: STALL_IN_A });
 });
 
 it.each([

@@ -46,7 +46,9 @@ it(
     const report = await check(stalling(...LINES));
     expect(ids).toContain('half-done POST /orders');
     expect(report).toMatchObject({ ids, probes });
-    expect(checkVerdict(report).isComplete).toBe(true);
+    expect(checkVerdict(report).undecided).toMatchObject([
+      { id: expect.stringContaining("'unchecked stalls'") as string },
+    ]);
     expect(report.passes.map(({ agent }) => agent.damagedBy)).toEqual([
       'POST /visits',
       null,

@@ -61,8 +61,9 @@ it.each([
   });
 });
 
-it('completes although a fault makes the teardown wait forever', async () => {
+it('completes although a fault makes the teardown wait forever, if the accept file allows that', async () => {
   const directory = shopProject('', {
+    'lockstep/check.yaml': 'accept: [unchecked stalls]\n',
     'a.cjs': `const { after, describe, it } = require('node:test'), { routes } = require('./shop.cjs');
       let isBroken = false;
       routes['/first'] = () => routes['/visits']().catch(() => ((isBroken = true), [500, {}]));
