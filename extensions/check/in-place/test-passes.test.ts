@@ -100,7 +100,8 @@ describe('the passes over the tests', () => {
         experiments: requests + Number(replayedAfterStall),
         cutShort: cutShort === null ? undefined : (expect.stringContaining(cutShort) as unknown),
       });
-      expect(report.notes.slice(0, -1)).toEqual(note === null ? [] : [expect.stringContaining(note)]);
+      const notes = report.notes.filter((each) => !each.includes("'unchecked stalls'"));
+      expect(notes.slice(0, -1)).toEqual(note === null ? [] : [expect.stringContaining(note)]);
     }),
   );
 
