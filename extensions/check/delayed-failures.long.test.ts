@@ -74,6 +74,22 @@ describe('a check is incomplete', { timeout: 120_000 }, () => {
     );
   });
 
+  it('if that timer uses the database before it crashes', async () => {
+    const late = later(4, `await query('select 1').catch(() => {}); ${THROW}`);
+    const handler = `if (++count === 6) ${late} ${CORRECT}`;
+    expect(await checked({ start: 'let count = 0;', handler })).toMatchObject(
+      incomplete(`'unproven ${CRASH}'`),
+    );
+  });
+
+  it('if a timer crashes without the row of its request, which a restore removes', async () => {
+    const start = "await query('create table if not exists orders (id serial primary key)');";
+    const read = 'await query(`select id from orders where id = ${id}`).then(([row]) => row.id, () => {});';
+    const handler = `const [{ id }] = await query('insert into orders default values returning id');
+      ${later(4, read)} return 201;`;
+    expect(await checked({ start, handler })).toMatchObject(incomplete("'unproven crash (TypeError"));
+  });
+
   it('if a request sets a timer that is too long to wait for', async () => {
     expect(await checked({ handler: `${later(3600, THROW)} ${CORRECT}` })).toMatchObject(
       incomplete("'unchecked timers in app.mjs'"),
@@ -102,13 +118,5 @@ describe('a check passes', { timeout: 120_000 }, () => {
     const start = `setInterval(() => {}, 86_400_000);
       const poll = () => setTimeout(() => query('select 1').then(poll, poll), 1000); poll();`;
     expect(await checked({ start })).toMatchObject(PASSED);
-  });
-
-  it('a timer that relies on the row of its request, which a restore removes', async () => {
-    const start = "await query('create table if not exists orders (id serial primary key)');";
-    const read = 'await query(`select id from orders where id = ${id}`).then(([row]) => row.id, () => {});';
-    const handler = `const [{ id }] = await query('insert into orders default values returning id');
-      ${later(4, read)} return 201;`;
-    expect(await checked({ start, handler })).toMatchObject(PASSED);
   });
 });

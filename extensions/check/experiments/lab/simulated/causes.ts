@@ -3,7 +3,7 @@ import type { Segment } from '../../../../programs/os/tcp/segment.ts';
 import { currentProgramOrNull } from '../../../../programs/runtime/current.ts';
 import { StackFollower } from '../../../../programs/runtime/labels/user-stack.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
-import type { Actor, Origin } from '../actor.ts';
+import type { Origin } from '../actor.ts';
 
 /** The request on whose behalf a program runs in the current step. */
 export interface Cause extends Origin {
@@ -20,7 +20,6 @@ export class Causes {
   current: Cause | null = null;
   private readonly ofSegments = new WeakMap<Segment, Cause>();
   private readonly ofTimers = new WeakMap<() => void, Cause>();
-  private readonly receipts = new WeakMap<Actor, number>();
   private readonly follower = new StackFollower();
   private stopLocating: (() => void) | null = null;
 
@@ -48,12 +47,6 @@ export class Causes {
 
   received(segment: Segment): void {
     this.current = this.ofSegments.get(segment) ?? null;
-    if (this.current !== null) this.receipts.set(this.current.actor, this.receiptsOf(this.current.actor) + 1);
-  }
-
-  /** The number of segments that a request has caused, and that have arrived. */
-  receiptsOf(actor: Actor): number {
-    return this.receipts.get(actor) ?? 0;
   }
 
   /**

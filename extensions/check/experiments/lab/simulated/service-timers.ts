@@ -36,22 +36,11 @@ export class ServiceTimers {
   private readonly causes: Causes;
   private readonly scheduler: () => Scheduler;
   private readonly places = new WeakMap<Timeout, string | null>();
-  /** The requests whose data were restored before their timers fired, with their receipts until then. */
-  private readonly outdated = new WeakMap<Actor, number>();
 
   constructor(services: Services, causes: Causes, scheduler: () => Scheduler) {
     this.services = services;
     this.causes = causes;
     this.scheduler = scheduler;
-  }
-
-  /** Whether the current step is late work of a request that has used a server since its data are gone. No real service meets that. */
-  get isOutdatedWork(): boolean {
-    const { current } = this.causes;
-    return (
-      current !== null &&
-      this.causes.receiptsOf(current.actor) > (this.outdated.get(current.actor) ?? Infinity)
-    );
   }
 
   /** Returns the timers of the project's code that concern an experiment with these requests. */
@@ -61,13 +50,6 @@ export class ServiceTimers {
       const isBackground = actor === undefined || timeout._repeat !== null;
       return place !== null && (isOfRequest || isBackground) ? { place, isOfRequest } : [];
     });
-  }
-
-  /** Must be called before the data are restored. */
-  beforeRestore(): void {
-    for (const { actor, place, timeout } of this.scan())
-      if (actor !== undefined && place !== null && timeout._repeat === null)
-        this.outdated.getOrInsert(actor, this.causes.receiptsOf(actor));
   }
 
   /**

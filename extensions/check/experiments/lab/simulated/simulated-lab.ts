@@ -314,7 +314,6 @@ export class SimulatedLab implements Lab {
 
   async restore(snapshot: Snapshot): Promise<Snapshot> {
     this.declared.end();
-    this.timers.beforeRestore();
     const restored = await this.retryWhileLocked('restored', () => this.stores.restore(snapshot));
     for (const program of this.declared.isEmpty ? [] : [...this.programs.values()])
       if (program.admin?.refresh !== undefined)
@@ -323,7 +322,7 @@ export class SimulatedLab implements Lab {
   }
 
   private see(failure: SeenFailure): void {
-    if (!this.isStarting && !this.timers.isOutdatedWork) this.failures.push(failure);
+    if (!this.isStarting) this.failures.push(failure);
   }
 
   /** The running program has opened an SQLite database. */
