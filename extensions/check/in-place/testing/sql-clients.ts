@@ -37,7 +37,11 @@ export async function connect(url: string): Promise<SqlClient> {
   const mysql = require('mysql2/promise') as {
     createConnection(options: object): Promise<Connection<unknown[]>>;
   };
-  const client = await mysql.createConnection({ uri: url, multipleStatements: true });
+  const client = await mysql.createConnection({
+    uri: url,
+    multipleStatements: true,
+    allowPublicKeyRetrieval: true,
+  });
   client.on('error', () => undefined);
   return {
     query: async (sql, values) =>
