@@ -296,6 +296,17 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]).toMatchObject({ mode: 'replicate', match: 5, next: 6, inflight: [] });
   });
 
+  it('an append that overtook its predecessor is sent again at once, even if its rejection arrives last', () => {
+    const { c, propose } = leading();
+    propose(2);
+    const [first, second] = take(c, 'append', 0, 1);
+    if (first === undefined || second === undefined) throw new Error('two appends');
+    const rejection = exchange(c, 0, 1, second);
+    const acceptance = exchange(c, 0, 1, first);
+    for (const message of [acceptance, rejection]) c.receive({ from: 1, to: 0, message });
+    expect(take(c, 'append', 0, 1)).toMatchObject([{ prevIndex: second.prevIndex, entries: second.entries }]);
+  });
+
   it("a peer's match index never exceeds the index that it acknowledged", () => {
     const { c } = leading();
     expect(() => exchange(c, 1, 0, acknowledgement(1, 2, 99))).toThrow('acknowledges more');

@@ -238,11 +238,15 @@ function onAppendRejected<M extends MachineTypes>(
   now: Micros,
   out: RaftOutbox<M>,
 ): Progress {
-  // Stale rejections are at or below `match`, or are not for the latest probe. Those of appends sent before the
-  // current pipeline began are ignored too: each would restart the whole pipeline, and cause as many rejections
-  // again.
+  // A rejection at `match` still matters while appends are in flight: the oldest of them has overtaken its
+  // predecessor, whose acknowledgement has in turn overtaken the rejection.
+  const isUnacknowledged =
+    message.index > peer.match || (message.index === peer.match && peer.inflight.length > 0);
+  // Stale rejections are for acknowledged entries, or are not for the latest probe. Those of appends sent before
+  // the current pipeline began are ignored too: each would restart the whole pipeline, and cause as many
+  // rejections again.
   const isCurrent =
-    message.index > peer.match &&
+    isUnacknowledged &&
     ((peer.mode === 'replicate' && message.sentAt >= peer.since) ||
       (peer.mode === 'probe' && message.index === peer.next - 1));
   if (!isCurrent) {

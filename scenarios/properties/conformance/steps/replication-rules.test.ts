@@ -217,8 +217,10 @@ testRule(
       { sent: [to(1, 'snapshot')] },
       { 'before.role.progress.1': peer(2, 2, { mode: 'probe', next: 4 }) },
       { sent: [], 'message.index': 2 },
+      { 'message.index': 2, 'before.role.progress.1.inflight': [3] },
       { sent: [], 'after.durable.log': logOf(1, 2, 2, 2) },
     ],
+    ['does not repeat', { sent: [], 'message.index': 2, 'before.role.progress.1.inflight': [3] }],
     [
       'late refusal',
       { 'message.sentAt': 899_999 },

@@ -196,7 +196,7 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
     id: 'refusals-move-back',
     subject: 'replication',
     sentence:
-      'When a peer refuses its current probe or pipeline, a leader retries from an earlier index or sends a snapshot. It sends nothing in response to an outdated refusal.',
+      'When a peer refuses its current probe or pipeline, a leader retries from an earlier index or the match index, or sends a snapshot. It sends nothing in response to an outdated refusal.',
     on: ['append-response'],
     when: ({ from, message, before }) =>
       !message.success &&
@@ -214,13 +214,15 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
           : peer.mode === 'replicate' && message.sentAt >= peer.since;
       const guess =
         sentTo(step, from, 'snapshot') === undefined ? sentTo(step, from, 'append')?.prevIndex : peer.match;
+      if (isCurrent && message.index === peer.match && peer.inflight.length > 0)
+        return guess === peer.match ? null : `does not repeat the append that ${step.name(from)} has refused`;
       if (!isCurrent || message.index <= peer.match)
         return guess === undefined ? null : `acts on a late refusal of ${step.name(from)}`;
       return guess !== undefined && guess < message.index && guess >= peer.match
         ? null
         : `does not go back between ${peer.match} and ${message.index} after a refusal of ${step.name(from)}`;
     },
-    expected: 'one retry from an earlier index for each refusal that is not outdated',
+    expected: 'one retry for each refusal that is not outdated',
   }),
   raftRule({
     id: 'heartbeats-reach-every-member',
