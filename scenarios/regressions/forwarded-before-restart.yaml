@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # A follower's tags of forwarded requests must differ from those before its restart. Otherwise it passes the leader's
 # late response to an earlier request on to another client.
-# npm run sim -- --scenario ./scenarios/regressions/forwarded-before-restart.yaml --seed 80 --mutant forward-tags-restart
+# npm run sim -- --scenario ./scenarios/regressions/forwarded-before-restart.yaml --seed 3 --mutant forward-tags-restart
 name: forwarded-before-restart
 summary: a follower restarts again and again while the leader's responses to its forwarded requests are under way
-seed: 80
+seed: 3
 system: controllers
 cluster: { nodes: 3 }
 network: { latency: 10ms..600ms, clientLatency: 1ms }

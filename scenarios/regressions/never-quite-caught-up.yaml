@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # A voter counted as caught up if it lacked at most one message of entries. With one entry per message, only the fastest
 # voter qualifies while clients write, so leadership was never transferred to the preferred controller.
-# npm run sim -- --scenario ./scenarios/regressions/never-quite-caught-up.yaml --seed 1 --mutant preferred-lacks-one-batch
+# npm run sim -- --scenario ./scenarios/regressions/never-quite-caught-up.yaml --seed 9 --mutant preferred-lacks-one-batch
 name: never-quite-caught-up
 summary: the leader is not preferred, clients write all the time, and the preferred controller always lacks an entry or two
 system: controllers
