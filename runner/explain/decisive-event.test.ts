@@ -58,7 +58,7 @@ it('finds the event after which reruns fail, with the same seeds before and afte
     realMs: branches.length,
     next: expect.stringContaining('why trace.jsonl') as unknown,
   });
-  expect(new Set(branches.map(({ seed }) => seed)).size).toBe(30);
+  expect(new Set(branches.map(({ seed }) => seed)).size).toBe(26);
   expect(Number(branches[0]?.until) - 10 * SECOND).toBe(violation?.atMicros);
 });
 

@@ -44,10 +44,10 @@ it('the search reports no decisive event if every continuation of the run fails'
 it('spends few runs on a clear bisection, and on a rate of 0 or 100 %', () => {
   const search = searched(8, (after) => Number(after >= 3));
   expect(search.curve.map(({ after, runs, failed }) => `${after}: ${failed}/${runs}`)).toEqual([
-    '0: 0/30',
+    '0: 0/10',
     '2: 0/26',
     '3: 26/26',
-    '4: 4/4',
+    '4: 6/6',
   ]);
   expect(() => search.tell(true)).toThrow('already complete');
   expect(searched(8, () => 1, 29)).toMatchObject({ isCertain: false, runsAfterNext: 29 });

@@ -36,6 +36,12 @@ const MAX_RATE = 0.75;
 const CERTAIN_FAILURE_RATE = 0.9;
 
 /**
+ * If this many continuations from the very start all pass, the bisection begins. A step that needs a more exact rate
+ * there makes the others.
+ */
+const PASSES_AT_START = 10;
+
+/**
  * Finds the event that made a failure likely, by bisection. The caller runs continuations of the failing run,
  * and reports which of them fail. Each step keeps the half of the run in which the failure rate rises most,
  * until a single event is left.
@@ -58,7 +64,8 @@ export class DecisiveEventSearch {
    */
   get next(): number | null {
     const { low, high, last } = this;
-    if (this.countsAfter(0).runs < RUNS_TO_COMPARE) return 0;
+    const { runs, failed } = this.countsAfter(0);
+    if (runs < (failed === 0 ? PASSES_AT_START : RUNS_TO_COMPARE)) return 0;
     if (this.isCertain) return null;
     if (high - low > 1) return this.unmeasured ?? null;
     return [low, high].find((n) => n < last && !isPrecise(this.countsAfter(n))) ?? null;
