@@ -41,11 +41,9 @@ export class DuplicateDetector {
   }
 
   private transmissionsOf(message: unknown): Transmission[] {
-    const isObject = typeof message === 'object' && message !== null;
-    const known = (isObject ? this.ofObjects.get(message) : this.ofPrimitives.get(message)) ?? [];
-    if (isObject) this.ofObjects.set(message, known);
-    else this.ofPrimitives.set(message, known);
-    return known;
+    return typeof message === 'object' && message !== null
+      ? this.ofObjects.getOrInsert(message, [])
+      : this.ofPrimitives.getOrInsert(message, []);
   }
 }
 

@@ -17,6 +17,7 @@ export class ReportedEvents<T extends ProcessTypes> {
   /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
   private readonly formatters: ReportFormatters;
+  private readonly keepsStates: boolean;
   private labels: string[] = [];
   /** The state of the node before and after each event, by event number. */
   private readonly states = new Map<number, StateTransition>();
@@ -28,6 +29,7 @@ export class ReportedEvents<T extends ProcessTypes> {
   /** Only `stateChange` and `changesRole` need the state before and after each event. */
   constructor(formatters: ReportFormatters = {}, keepsStates = true) {
     this.formatters = formatters;
+    this.keepsStates = keepsStates;
     this.watch = (view) => ({
       onStep: (_node: NodeIndex, before: unknown, after: unknown) => {
         if (before === after) return;
@@ -46,7 +48,7 @@ export class ReportedEvents<T extends ProcessTypes> {
     const duplicateOf = this.duplicates.firstCopyOf(traced);
     const event = duplicateOf === null ? traced : { ...traced, duplicateOf };
     for (const { respond, body } of effectsOf(event))
-      if (respond !== undefined && typeof body === 'object' && body !== null)
+      if (this.keepsStates && respond !== undefined && typeof body === 'object' && body !== null)
         this.responses.set(event.n, body);
     const sent = this.reassemble(effectsOf(event));
     const message = this.wholeOf(event['message']);

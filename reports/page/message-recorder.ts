@@ -28,8 +28,7 @@ export class MessageRecorder {
     if (payload === undefined) return 0;
     const code = this.kinds.numberOf(kindOf(payload)) + 1;
     const key = channelKey(code, from, to);
-    const channel = this.channels.get(key) ?? new StateHistory(this.values);
-    this.channels.set(key, channel);
+    const channel = this.channels.getOrInsertComputed(key, () => new StateHistory(this.values));
     const before = channel.changes;
     if (withFields) channel.record(event.n, payload);
     this.changes += channel.changes - before;
