@@ -23,10 +23,14 @@ export class Contacts {
     return this.calledBy(node).has(other) || this.callees[other]?.has(node) === true;
   }
 
-  /** Returns a node and all that it calls, directly or through others. */
-  calledBy(node: NodeIndex): ReadonlySet<NodeIndex> {
+  /** Returns a node and all that it calls, directly or through others. `counts` selects among the calls. */
+  calledBy(
+    node: NodeIndex,
+    counts: (caller: NodeIndex, callee: NodeIndex) => boolean = () => true,
+  ): ReadonlySet<NodeIndex> {
     const called = new Set([node]);
-    for (const each of called) for (const callee of this.callees[each] ?? []) called.add(callee);
+    for (const each of called)
+      for (const callee of this.callees[each] ?? []) if (counts(each, callee)) called.add(callee);
     return called;
   }
 

@@ -28,8 +28,8 @@ interface Shutdown {
   waitsSince: Micros | null;
   /** The longest wait that has ended. */
   longestWait: Micros;
-  /** Whether it still has the connection of a client that has vanished in a power loss. */
-  hasVanishedClient: boolean;
+  /** Whether it still has a connection that will not close: a silent one, or that of a client that has lost its power. */
+  hasDeadConnection: boolean;
   /** The ports of its connections to servers. */
   readonly ports: Set<number>;
   /** The servers whose responses it has awaited. */
@@ -54,6 +54,8 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   private readonly unreachedAt = new Map<NodeIndex, Micros>();
   /** When each node has last opened or lost a connection to each server, or sent it a datagram. */
   private readonly interruptedAt = new Map<NodeIndex, Map<NodeIndex, Micros>>();
+  /** When each node has last sent anything to each other one. */
+  private readonly sentAt: Micros[][] = [];
   private readonly shutdowns = new WeakMap<RunningProgram, Shutdown>();
   /** When each mock has last injected a fault. */
   private readonly mockFaults = new Map<NodeIndex, Micros>();
@@ -76,6 +78,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   }
 
   onSend(from: NodeIndex, to: NodeIndex, payload: unknown): void {
+    (this.sentAt[from] ??= [])[to] = this.view.now;
     if (!isSegment(payload)) return this.interrupt(from, to);
     if (payload.kind === 'syn') return this.interrupt(from, to);
     if (payload.kind !== 'fin' && payload.kind !== 'rst') return;
@@ -93,25 +96,33 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   onStep(node: NodeIndex): void {
     const program = this.periods.all.length === 0 ? undefined : programOf(this.view.state(node));
     if (program === undefined || program.termination.signalledAt === null || program.hasTerminated) return;
-    if (this.hasDamagedConnection(node, program)) this.heldUpAt.set(node, this.view.now);
     const shutdown = this.shutdownOf(program);
-    const connections = program.kernel.ports.established.filter(({ side }) => side === 'client');
+    const { ports, host } = program.kernel;
+    const connections = ports.established.filter(({ side }) => side === 'client');
+    const isWaiting = connections.some(({ awaitsResponse }) => awaitsResponse);
+    const silent = ports.established.filter(({ id }) => host.silentConnections.has(id));
+    const hasSilence =
+      silent.length > 0 || (endOfSilence(this.view, node) > this.view.now && awaitsSilence(this.view, node));
+    if (
+      (hasSilence && isWaiting) ||
+      silent.some(({ isEnding }) => isEnding) ||
+      this.hasDamagedConnection(node, program)
+    )
+      this.heldUpAt.set(node, this.view.now);
     for (const { sender, peer, awaitsResponse } of connections) {
       shutdown.ports.add(sender);
       if (awaitsResponse) shutdown.awaited.add(peer);
     }
     if (this.view.localClock(node) - program.termination.signalledAt >= MIN_WAIT)
       for (const client of shutdown.clients) shutdown.lateClients.add(client);
-    shutdown.clients = program.kernel.ports.established.flatMap(({ side, peer }) =>
-      side === 'server' ? peer : [],
-    );
-    shutdown.hasVanishedClient = halfOpenConnections(this.view, program, 'server').some(
-      ({ peer, awaitsResponse }) => !awaitsResponse && this.view.starts(peer) > 1,
-    );
+    shutdown.clients = ports.established.flatMap(({ side, peer }) => (side === 'server' ? peer : []));
+    shutdown.hasDeadConnection =
+      hasSilence ||
+      halfOpenConnections(this.view, program, 'server').some(
+        ({ peer, awaitsResponse }) => !awaitsResponse && this.view.starts(peer) > 1,
+      );
     shutdown.longestWait = this.longestWaitOf(shutdown);
-    shutdown.waitsSince = connections.some(({ awaitsResponse }) => awaitsResponse)
-      ? (shutdown.waitsSince ?? this.view.now)
-      : null;
+    shutdown.waitsSince = isWaiting ? (shutdown.waitsSince ?? this.view.now) : null;
   }
 
   /** `hasLoggedError` says whether the program has logged an error since its signal. */
@@ -129,19 +140,23 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
         .filter(({ name, until }) => until >= since && !unrelated.includes(name));
     if ((this.heldUpAt.get(node) ?? -Infinity) >= signalledAt) return true;
     const shutdown = this.shutdownOf(program);
-    /** Returns the faults since the signal on the way to a server, or behind it. */
-    const faultsBehind = (server: NodeIndex): readonly FaultPeriod[] => {
-      const behind = contacts.calledBy(server);
-      return faultsSince(signalledAt, (other) => other === node || behind.has(other)).filter(
-        ({ name }) => name !== `pause ${view.name(node)}`,
-      );
-    };
+    /** Returns the faults since the signal on the way to a server, or behind it at the nodes that it has needed meanwhile. */
+    const faultsBehind = (server: NodeIndex): readonly FaultPeriod[] =>
+      faultsSince(signalledAt, () => true).filter((fault) => {
+        const behind = contacts.calledBy(server, (caller, callee) =>
+          this.hasUsed(caller, callee, fault.from),
+        );
+        return (
+          fault.name !== `pause ${view.name(node)}` &&
+          faultsSince(signalledAt, (other) => other === node || behind.has(other)).includes(fault)
+        );
+      });
     if ([...shutdown.awaited].some((server) => faultsBehind(server).length > 0)) return true;
     // A connection that the fault or an earlier timeout has closed makes a call fail at once.
     for (const [server, at] of this.interruptedAt.get(node) ?? [])
       if ((at >= signalledAt || hasLoggedError) && faultsBehind(server).some(({ from }) => at >= from))
         return true;
-    if (shutdown.hasVanishedClient && view.now - signalledAt >= MIN_WAIT) return true;
+    if (shutdown.hasDeadConnection && view.now - signalledAt >= MIN_WAIT) return true;
     // Its own pause, or a client that cannot finish, uses up its grace period.
     const local = new Set([node, ...shutdown.clients, ...shutdown.lateClients]);
     const isLong = ({ from, until }: FaultPeriod): boolean =>
@@ -165,6 +180,15 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     );
   }
 
+  /** Whether a client still awaits a server's response, or either has sent something to the other since a time. */
+  private hasUsed(client: NodeIndex, server: NodeIndex, since: Micros): boolean {
+    const connections = programOf(this.view.state(client))?.kernel.ports.established ?? [];
+    return (
+      [this.sentAt[client]?.[server], this.sentAt[server]?.[client]].some((at = -1) => at >= since) ||
+      connections.some(({ peer, awaitsResponse }) => peer === server && awaitsResponse)
+    );
+  }
+
   private interrupt(client: NodeIndex, server: NodeIndex): void {
     this.interruptedAt.getOrInsert(client, new Map()).set(server, this.view.now);
   }
@@ -173,7 +197,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
     const shutdown = this.shutdowns.get(program) ?? {
       waitsSince: null,
       longestWait: 0,
-      hasVanishedClient: false,
+      hasDeadConnection: false,
       ports: new Set(),
       awaited: new Set(),
       clients: [],
@@ -190,7 +214,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
   /** Whether a fault that has ended still affects one of a program's connections. */
   private hasDamagedConnection(node: NodeIndex, program: RunningProgram): boolean {
     const { view, contacts } = this;
-    const { ports, host } = program.kernel;
+    const { ports } = program.kernel;
     const isNeeded = (other: NodeIndex): boolean => contacts.mayNeed(node, other);
     const mockFaultBehind = (peer: NodeIndex): Micros =>
       Math.max(...[...contacts.calledBy(peer)].map((each) => this.mockFaults.get(each) ?? -Infinity));
@@ -198,17 +222,15 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
       runningPrograms(view).some(
         ({ kernel }) => isNeeded(kernel.self) && kernel.ports.peersInBackoff.some(isNeeded),
       ) ||
-      (endOfSilence(view, node) > view.now && awaitsSilence(view, node)) ||
       // The server of these has vanished in a power loss.
       halfOpenConnections(view, program).some(
         ({ peer, awaitsResponse }) => awaitsResponse && view.starts(peer) > 1,
       ) ||
       ports.established.some(
-        ({ id, side, peer, awaitsResponse, usedAt }) =>
-          host.silentConnections.has(id) ||
-          (side === 'client' &&
-            awaitsResponse &&
-            view.now - mockFaultBehind(peer) <= view.localClock(node) - usedAt),
+        ({ side, peer, awaitsResponse, usedAt }) =>
+          side === 'client' &&
+          awaitsResponse &&
+          view.now - mockFaultBehind(peer) <= view.localClock(node) - usedAt,
       )
     );
   }

@@ -384,3 +384,66 @@ it.each([
     expect(run.violation?.property).toBe(property);
   },
 );
+
+const LOGGED_BUG =
+  "try { null.close(); } catch (error) { console.error(error); console.error('exiting'); process.exit(1); }";
+
+it.each([
+  ['on a full disk', () => workerThat(saving(LOGGED_BUG), {}, FULL_DISK)],
+  [
+    'in a disturbed shutdown',
+    () => stoppedWith(`setTimeout(() => { ${LOGGED_BUG} }, 2000)`, pauseOf('peer')),
+  ],
+])('a later log line does not hide a programming error %s', async (_name, run) => {
+  expect((await run()).violation?.message).toContain("Cannot read properties of null (reading 'close')");
+});
+
+it('a programming error that is declared does not take away the excuse of a full disk', async () => {
+  const run = await workerThat(saving(LOGGED_BUG), { tolerate: ["reading 'close'"] }, FULL_DISK);
+  expect(run.violation).toBeNull();
+});
+
+it.each([
+  ['sync with the peer failed', 'no-crash'],
+  ['no response\\n  path: /app/disk/peer.js', 'no-crash'],
+  ['fsync failed', undefined],
+  ['cannot save to the disk', undefined],
+  ['cannot save\\n  [cause]: ENOSPC', undefined],
+])('judges an exit 8 s after a full disk, with the error "%s"', async (error, property) => {
+  const action = `try { fs.writeFileSync('data', 'x'.repeat(100_000)); } catch {}
+    setTimeout(() => { console.error('${error}'); process.exit(1); }, 8000);`;
+  expect((await workerThat(action, {}, FULL_DISK)).violation?.property).toBe(property);
+});
+
+/** Runs `app`, which has an idle connection to `peer`. That has one to `back`, and executes `onCall` for each request. */
+function stoppedBefore(handler: string, fault: Fault, onCall = "socket.write('!')") {
+  const app = programWith(`import net from 'node:net';
+    let peer;
+    process.on('SIGTERM', () => { ${handler} });
+    setInterval(() => {}, 60_000);
+    setTimeout(() => (peer = net.connect(80, 'peer').on('error', () => {}).resume()), 1000);`);
+  const peer = programWith(`import net from 'node:net';
+    let back;
+    net.createServer((socket) => socket.on('error', () => {}).on('data', () => { ${onCall} })).listen(80);
+    setTimeout(() => (back = net.connect(80, 'back').on('error', () => {})), 1000);`);
+  return observedRun(defineSystem({ nodes: { app, peer, back: programWith(ECHO) }, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault }, STOP],
+  });
+}
+
+it.each([
+  ['has not used since', 'no-crash', "socket.write('!')"],
+  ['has given up on', undefined, "back.write('?'); setTimeout(() => socket.write('failed'), 100)"],
+])('judges a shutdown whose server responds, but %s a paused one', async (_name, property, onCall) => {
+  const handler = "peer.once('data', () => process.exit(1)).write('?')";
+  expect((await stoppedBefore(handler, pauseOf('back'), onCall)).violation?.property).toBe(property);
+});
+
+it.each([
+  ['does not use', 'no-crash', ''],
+  ['has sent a request on', undefined, "peer.write('?')"],
+  ['has begun to close', undefined, 'peer.end()'],
+])('judges a quick shutdown that %s a silent connection', async (_name, property, use) => {
+  const handler = `${use}; setTimeout(() => process.exit(1), 200)`;
+  expect((await stoppedBefore(handler, BLACKHOLE)).violation?.property).toBe(property);
+});

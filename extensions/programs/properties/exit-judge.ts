@@ -46,7 +46,13 @@ const MAX_SHUTDOWN = 60 * SECOND;
 /** The max age of a logged error that counts as the cause of an exit. A program may shut down gracefully in between. */
 const MAX_LOG_AGE = 30 * SECOND;
 
-const DISK_ERROR = /ENOSPC|\bEIO\b|no space left|disk|i\/o error|input\/output error|\bf?sync\b/i;
+/** The word `disk` counts only in the first line, because a stack trace may have it in a path. */
+const DISK_ERROR = /ENOSPC|\bEIO\b|no space left|^.*disk|i\/o error|input\/output error|\bf(?:data)?sync\b/i;
+
+interface LoggedError {
+  readonly text: string;
+  readonly at: Micros;
+}
 
 /** Judges the exits with an error that have not failed the run by themselves, as an uncaught error does. */
 export class ExitJudge implements Monitor<ProcessTypes> {
@@ -55,7 +61,9 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   private readonly shutdowns: DisturbedShutdowns;
   private readonly report: Reporter;
   /** The last error that each program has logged since it started. */
-  private readonly logged = new Map<NodeIndex, { readonly text: string; readonly at: Micros }>();
+  private readonly logged = new Map<NodeIndex, LoggedError>();
+  /** The last of those that shows faulty code. A line such as "exiting" may follow it. */
+  private readonly loggedBugs = new Map<NodeIndex, LoggedError>();
   /** When each node's disk has last failed a sync, since its program started. */
   private readonly failedSyncs = new Map<NodeIndex, Micros>();
   /** The nodes whose programs have failed to reach a server. */
@@ -73,6 +81,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
 
   onStart(node: NodeIndex): void {
     this.logged.delete(node);
+    this.loggedBugs.delete(node);
     this.failedSyncs.delete(node);
   }
 
@@ -82,8 +91,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     if (note?.kind === 'start') this.onStart(node);
     else if (note?.kind === 'fsync-failed') this.failedSyncs.set(node, this.view.now);
     else if (note?.kind === 'unreached') this.unreached.add(node);
-    else if (note?.kind === 'log' && note.level === 'error')
-      this.logged.set(node, { text: readableLine(note.text), at: this.view.now });
+    else if (note?.kind === 'log' && note.level === 'error') this.recordError(node, readableLine(note.text));
   }
 
   onFault(): void {
@@ -102,10 +110,12 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     if (exit.exitCode === 0 || view.version?.(node) === 'migrating') return;
     const { signalledAt } = program.termination;
     const shutdown = signalledAt === null ? Infinity : view.localClock(node) - signalledAt;
-    const last = this.logged.get(node);
-    const logged = last && view.now - last.at <= Math.min(MAX_LOG_AGE, shutdown) ? last.text : null;
+    const [logged = null, bug = null] = [this.logged.get(node), this.loggedBugs.get(node)].map((last) =>
+      last && view.now - last.at <= Math.min(MAX_LOG_AGE, shutdown) ? last.text : null,
+    );
+    const cause = bug === null || isTolerated(bug, tolerate ?? []) ? logged : bug;
     const code = `exit code ${exit.exitCode}`;
-    const error = logged === null ? null : parseLoggedError(logged);
+    const error = cause === null ? null : parseLoggedError(cause);
     const seen = `${view.name(node)} ended with ${code}${error === null ? '' : `, after ${formatError(error)}`}`;
     if ([code, logged ?? []].flat().some((text) => isTolerated(text, tolerate ?? [])))
       return excuse(DECLARED_EXIT, seen);
@@ -138,6 +148,12 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const reason = 'because one failed although there was no fault, and no server was unreachable';
     const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
+  }
+
+  private recordError(node: NodeIndex, text: string): void {
+    const error = { text, at: this.view.now };
+    this.logged.set(node, error);
+    if (isProgrammingError(parseLoggedError(text).message)) this.loggedBugs.set(node, error);
   }
 
   /** Whether an exit follows a failed write or sync at once, or after an error that names the disk. */
