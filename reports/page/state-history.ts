@@ -169,7 +169,7 @@ export class StateHistory {
     const values = Object.values(fields);
     for (let i = 0; i < values.length; i += 1) {
       const value = values[i];
-      if (i >= known.length || value !== known[i] || isList(value))
+      if (i >= known.length || !Object.is(value, known[i]) || isList(value))
         this.put(branch.fields[i] ?? missing('field'), version, value, depth);
     }
     branch.values = values;
@@ -227,9 +227,11 @@ function areSame(keys: readonly string[], others: readonly string[]): boolean {
   return true;
 }
 
-/** Whether a value can grow in place. */
+/** Whether a value is recorded as a list, which can change in place. */
 function isList(value: unknown): boolean {
-  return typeof value === 'object' && (Array.isArray(value) || value instanceof Set);
+  return (
+    typeof value === 'object' && (Array.isArray(value) || value instanceof Set || ArrayBuffer.isView(value))
+  );
 }
 
 /** Returns the items of an array, set or typed array, or null for any other object. */
