@@ -10,10 +10,10 @@ import {
 
 /** The sampled bugs whose first failure is no evidence about a fix, and the seeds that follow that failure. */
 const UNDECIDED = [
-  // The original run loses a sixth of its messages, and serves no request with or without the bug.
-  { bug: 'silent-seeds-forgotten', reason: 'the original requests are not served', later: '6..200' },
-  // The shrunk run needs a read within a few milliseconds of an election, which other seeds move.
-  { bug: 'readindex-before-own-commit', reason: 'no nearby run failed before it', later: '3..200' },
+  // The shrunk run depends on a timing that nearly all other seeds move.
+  { bug: 'no-heartbeat-beside-entries', reason: 'too few runs decided catches-up', later: '2..200' },
+  // All other seeds move it.
+  { bug: 'removal-told-by-leader-alone', reason: 'no nearby run failed before it', later: '2..200' },
 ];
 
 it.each(await sampledBugs('chaos', 20))(

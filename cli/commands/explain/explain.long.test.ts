@@ -146,12 +146,16 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   });
 
   it('is not recommended for a wait that the same seed has without faults', async () => {
-    const calm = readFileSync(new URL('../../../scenarios/calm.yaml', import.meta.url), 'utf8');
-    const harmless = 'faults: [{ at: 20s, drift: { node: ctrl1, ppm: 10ppm } }]';
-    writeFileSync(join(sandbox.directory, 'mine.yaml'), `${calm}${harmless}`);
-    expect(await run('explain', './mine.yaml', '--seed', '7320031')).toBe(0);
-    expect(sandbox.stdout).toContain('no fault is needed');
-    expect(await run('--scenario', './mine.yaml', '--seed', '7320031')).toBe(0);
+    // Few seeds lose a client's message.
+    const file = scenario(`
+cluster: { nodes: 3, config: { raft: { electionTimeout: 500ms, heartbeatTimeout: 500ms } } }
+network: { latency: 1ms..20ms, loss: 0.03% }
+workload: { clients: 1, rate: 2/s }
+duration: 1m
+faults: [{ at: 20s, drift: { node: ctrl1, ppm: 10ppm } }]`);
+    expect(await run('explain', file, '--seed', '1')).toBe(0);
+    expect(sandbox.stdout).toContain('the same seed has this wait without any fault');
+    expect(await run('--scenario', file, '--seed', '1')).toBe(0);
     expect(sandbox.stdout).not.toContain('explain');
   });
 
