@@ -36,3 +36,10 @@ it('counts a snapshot as hasty only if it repeats one that is newer than the res
     afterNewer: 1,
   });
 });
+
+it('takes a rejection at the acknowledged index for news only if it is about an append in flight', () => {
+  const isNews = (sentAt: number): boolean =>
+    replicating().onResponse({ ...(OLDER as object), success: false, sentAt } as never, 40);
+
+  expect({ inFlight: isNews(20), older: isNews(19) }).toEqual({ inFlight: true, older: false });
+});

@@ -59,7 +59,9 @@ export class PeerStream {
     if (sentAt > this.contactAt && round > 0) this.contactAt = sentAt;
     if (round > this.round) this.round = round;
     if (!success || index >= this.sent) this.snapshotAt = Infinity;
-    if (index <= this.acknowledged) return false;
+    // The oldest append in flight may have overtaken the one that is now acknowledged.
+    if (index === this.acknowledged) return !success && sentAt >= (this.unacknowledged[0]?.at ?? Infinity);
+    if (index < this.acknowledged) return false;
     if (success) {
       this.acknowledged = index;
       while ((this.unacknowledged[0]?.last ?? Infinity) <= index) this.unacknowledged.shift();
