@@ -104,6 +104,8 @@ class LoneRequestMonitor implements ClusterMonitor {
   private readonly entryTime: Micros;
   private readonly retryInterval: Micros;
   private lone: LoneRequest | null = null;
+  /** By node: the true time at which it has last received a join or an operator's request. */
+  private readonly askedAt: Micros[] = [];
 
   constructor(context: ClusterContext, checksJoins: boolean, view: View, report: Reporter) {
     this.view = view;
@@ -122,6 +124,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     else if (body.kind === 'operate') this.lone = this.follow(node, id, body);
     else if (body.kind === 'join' && !(this.lone?.id === null && isSameJoin(this.lone.body, body)))
       this.lone = this.follow(node, id, body);
+    if (body.kind === 'operate' || body.kind === 'join') this.askedAt[node] = this.view.now;
   }
 
   /** A blank node requests its own join, and the network may deliver an old request. */
@@ -135,6 +138,7 @@ class LoneRequestMonitor implements ClusterMonitor {
       const isOwn = payload.question.node === from && asController(this.view.state(from))?.cluster === 0;
       this.lone = isOwn ? this.follow(to, null, { kind: 'join', tag: 0, ...payload.question }) : null;
     }
+    if (payload.kind === 'operate-ask' || payload.kind === 'join-ask') this.askedAt[to] = this.view.now;
   }
 
   /** No operator gets a response to a node's own join, but the leader logs its outcome. */
@@ -234,6 +238,7 @@ class LoneRequestMonitor implements ClusterMonitor {
         return false;
       const { operating, joining } = state.membership;
       const isIdle =
+        !this.maySaveRequest(member.id) &&
         operating.forwarding.pending.length + operating.serving.operations.length === 0 &&
         joining.forwarding.pending.length + joining.leading.unbound.length === 0 &&
         joining.leading.job === null;
@@ -243,6 +248,12 @@ class LoneRequestMonitor implements ClusterMonitor {
         peer === undefined || (peer.mode === 'replicate' && commit - peer.match <= fixed.options.maxInflight);
       return isIdle && follows && keepsUp && state.raft.commit >= configuration.index;
     });
+  }
+
+  /** A node's state shows a request only once the step that has handled it is saved. */
+  private maySaveRequest(node: number): boolean {
+    const { view } = this;
+    return view.savingSince(node) >= 0 && view.now - (this.askedAt[node] ?? -Infinity) <= this.entryTime;
   }
 
   private areConnected(nodes: readonly number[], since: Micros): boolean {
