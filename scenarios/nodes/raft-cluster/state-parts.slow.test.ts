@@ -129,6 +129,12 @@ it.each([
   for (const field of fields.split(' ')) expect(partsAfter(prefix + field, 1), field).toBe(parts);
 });
 
+it('reports the contact of a leader without a view, because it may have gained its lease', () => {
+  expect(partsAfter('raft.role.quorumSentAt', 1, patched(LEADER, { 'status.view': null }))).toBe(
+    'contact reported',
+  );
+});
+
 it("reports a peer's removal as progress, and a follower's commit as no decision", () => {
   const follower = patched(LEADER, { 'raft.role.kind': 'follower' });
   expect(partsAfter('raft.role.progress.0', undefined)).toBe('progress');

@@ -57,6 +57,12 @@ describe('lone-request-succeeds', () => {
     expect(checksWith(faults)).toBe(0);
   });
 
+  it('does not judge a request that arrives while the leader saves another', () => {
+    const alone = '{ at: 6s, remove: ctrl2 }';
+    const both = '{ at: 8s, remove: ctrl3, via: ctrl1 }, { at: 8s, transfer: { via: ctrl3 } }';
+    expect(checksWith(`${alone}, ${both}`)).toBe(1);
+  });
+
   it('does not judge a join whose timeouts are too short for the network', () => {
     expect(checksWith('{ at: 8s, start: ctrl4 }', ', controller: { join: { bindTimeout: 5ms } }')).toBe(0);
   });
