@@ -89,6 +89,7 @@ export class MemberListCheck {
         this.compareField(id, 'isLeader', line.isLeader, id === raft.leader) ??
         this.compareField(id, 'isVoter', line.isVoter, member?.isVoter) ??
         this.compareField(id, 'isPreferredLeader', line.isPreferredLeader, member?.isPreferredLeader) ??
+        this.compareField(id, 'advertised', line.advertised.preferred, member?.isPreferredLeader) ??
         this.compareField(id, 'online', line.online, isOnline(status, self, id)) ??
         this.compareField(id, 'local', line.local, id === self || status.peers[id]?.online === true) ??
         this.compareField(id, 'cluster', line.cluster, isCurrent && record?.online === true);
