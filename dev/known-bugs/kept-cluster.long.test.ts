@@ -11,7 +11,7 @@ import {
 /** The sampled bugs whose first failure is no evidence about a fix, and the seeds that follow that failure. */
 const UNDECIDED = [
   // The shrunk run depends on a timing that nearly all other seeds move.
-  { bug: 'no-heartbeat-beside-entries', reason: 'too few runs decided catches-up', later: '2..200' },
+  { bug: 'no-heartbeat-beside-entries', reason: 'too few runs decided catches-up', later: '13..200' },
   // All other seeds move it.
   { bug: 'removal-told-by-leader-alone', reason: 'no nearby run failed before it', later: '2..200' },
 ];
