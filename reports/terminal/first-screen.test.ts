@@ -152,3 +152,19 @@ it("never cuts off the path of a conformance rule's file", () => {
   );
   expect(textOf(lines)).toContain(path);
 });
+
+it.each([
+  [1, ['… more lines are in the report', '0:00.00 fault: crash ctrl1']],
+  [6, ['… earlier lines are in the report', expect.stringContaining('leads')]],
+])('keeps the %i faults at the start of a shortened history only if they are few', (faults, expected) => {
+  const lines = Array.from({ length: 60 }, (_, at) =>
+    at < faults ? '0:00.00 fault: crash ctrl1' : `0:01.00 ctrl1 leads term ${at}`,
+  );
+  const violation = { ...sampleViolation, clues: [{ label: 'history', lines }] };
+
+  const screen = firstScreen({ head: HEAD, violation, chain: [], foot: FOOT }, plainPaint);
+
+  const from = screen.findIndex((line) => line.includes('history'));
+  expect(screen.slice(from, from + 2).map((line) => line.slice(13))).toEqual(expected);
+  expect(screen.length).toBeLessThanOrEqual(SCREEN_LINES);
+});

@@ -122,8 +122,7 @@ function linesWithHistory(
 ): string[] {
   const shortened = (latest: number, members: number): string[] => {
     const clues = (violation.clues ?? []).map(({ label, lines }) => {
-      if (label === HISTORY_CLUE && lines.length > latest + 1)
-        return { label, lines: ['… earlier lines are in the report', ...lines.slice(-latest)] };
+      if (label === HISTORY_CLUE) return { label, lines: shortHistory(lines, latest) };
       if (label === STATES_CLUE && lines.length > members + 1)
         return { label, lines: [...lines.slice(0, members), '… the others are in the report'] };
       return { label, lines };
@@ -134,6 +133,15 @@ function linesWithHistory(
   while (latest > MIN_HISTORY_ENTRIES && !fits(shortened(latest, members))) latest -= 1;
   while (members > MIN_MEMBERS && !fits(shortened(latest, members))) members -= 1;
   return shortened(latest, members);
+}
+
+/** Returns the latest entries of a history. If it has as few faults as a shrunk run, the earlier ones stay too. */
+function shortHistory(lines: readonly string[], latest: number): readonly string[] {
+  const isFault = (line: string): boolean => /^\S+ fault: /.test(line);
+  const keepsFaults = lines.filter(isFault).length <= MIN_HISTORY_ENTRIES;
+  const kept = lines.filter((line, at) => at >= lines.length - latest || (keepsFaults && isFault(line)));
+  if (kept.length + 1 >= lines.length) return lines;
+  return [`… ${kept.length > latest ? 'more' : 'earlier'} lines are in the report`, ...kept];
 }
 
 /** Formats a violation's whole message, its expected and actual values and its clues, ending with an empty line. */
