@@ -53,6 +53,13 @@ describe('the property gossip-buries', () => {
     expect(paused.conditions().pass(1).violated).toEqual([]);
   });
 
+  it('restarts its time limit if a node that was declared dead is listed again', () => {
+    const b = new FailureDetectionFixture().stop(2);
+    b.holds('dead', 0).note(0, { kind: 'gossip', node: 2, standing: 'dead' });
+    expect(b.holds('alive', 0).pass(BOUND).violated).toEqual([]);
+    expect(b.pass(BOUND).violated).toEqual(['gossip-buries']);
+  });
+
   it('expects nothing for a node that has restarted', () => {
     const b = new FailureDetectionFixture().stop(2).pass(1);
     expect(b.startController(2).pass(2 * BOUND).violated).toEqual([]);

@@ -2,6 +2,7 @@ import type { GossipSettings } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
@@ -58,7 +59,7 @@ export function failureDetectedWithin(nodes: number, settings: GossipSettings): 
 
 /**
  * An observer's listing of a stopped node as alive or suspect, with the refutation number of that gossip
- * update.
+ * update. The number is -1 once the observer has declared the node dead.
  */
 interface Belief {
   readonly refutation: number;
@@ -103,6 +104,14 @@ class FailureDetectionMonitor implements ClusterMonitor {
     }
     this.beliefs.set(node, beliefs);
     this.report.wakeAt(this.view.now + this.bound);
+  }
+
+  /** A controller that then forgets the node can learn of it again from a late message, which begins a new wait. */
+  onNote(observer: number, note: ClusterTypes['Note']): void {
+    if (note.kind !== 'gossip' || note.standing !== 'dead') return;
+    const beliefs = this.beliefs.get(note.node);
+    const belief = beliefs?.[observer];
+    if (beliefs !== undefined && belief !== undefined) beliefs[observer] = { ...belief, refutation: -1 };
   }
 
   onWake(): void {
