@@ -447,3 +447,32 @@ it.each([
   const handler = `${use}; setTimeout(() => process.exit(1), 200)`;
   expect((await stoppedBefore(handler, BLACKHOLE)).violation?.property).toBe(property);
 });
+
+const logging = (expression: string): string =>
+  `try { ${expression}; } catch (error) { console.error(error); }`;
+const FAILED_WRITE = logging("fs.writeFileSync('data', 'x'.repeat(100_000))");
+const EXITING = "console.error('exiting'); process.exit(1);";
+const later = (action: string): string => `setTimeout(() => { ${action} }, 2000);`;
+
+it.each([
+  [
+    'has handled a bad URL earlier',
+    undefined,
+    logging("new URL('')") + later(`${FAILED_WRITE} process.exit(1);`),
+  ],
+  ['drains before its last line', undefined, FAILED_WRITE + later(EXITING)],
+  ['drains after a programming error', 'no-crash', FAILED_WRITE + logging('null.first') + later(EXITING)],
+  [
+    'has an undeclared error before a declared one',
+    'no-crash',
+    FAILED_WRITE + logging('null.first') + logging('null.declared') + EXITING,
+  ],
+])('judges the exit on a full disk of a program that %s', async (_name, property, action) => {
+  const run = await workerThat(action, { tolerate: ["reading 'declared'"] }, FULL_DISK);
+  expect(run.violation?.property).toBe(property);
+});
+
+it('a program that may restart can exit a while after a programming error that it has handled', async () => {
+  const run = await workerThat(logging("new URL('')") + later(GIVING_UP), { restart: '1s' });
+  expect(run.violation).toBeNull();
+});

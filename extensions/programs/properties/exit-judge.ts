@@ -60,10 +60,8 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly shutdowns: DisturbedShutdowns;
   private readonly report: Reporter;
-  /** The last error that each program has logged since it started. */
-  private readonly logged = new Map<NodeIndex, LoggedError>();
-  /** The last of those that shows faulty code. A line such as "exiting" may follow it. */
-  private readonly loggedBugs = new Map<NodeIndex, LoggedError>();
+  /** The errors that each program has logged since it started, oldest first, up to `MAX_LOG_AGE` before the last. */
+  private readonly logged = new Map<NodeIndex, LoggedError[]>();
   /** When each node's disk has last failed a sync, since its program started. */
   private readonly failedSyncs = new Map<NodeIndex, Micros>();
   /** The nodes whose programs have failed to reach a server. */
@@ -81,7 +79,6 @@ export class ExitJudge implements Monitor<ProcessTypes> {
 
   onStart(node: NodeIndex): void {
     this.logged.delete(node);
-    this.loggedBugs.delete(node);
     this.failedSyncs.delete(node);
   }
 
@@ -110,10 +107,17 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     if (exit.exitCode === 0 || view.version?.(node) === 'migrating') return;
     const { signalledAt } = program.termination;
     const shutdown = signalledAt === null ? Infinity : view.localClock(node) - signalledAt;
-    const [logged = null, bug = null] = [this.logged.get(node), this.loggedBugs.get(node)].map((last) =>
-      last && view.now - last.at <= Math.min(MAX_LOG_AGE, shutdown) ? last.text : null,
+    const recent = (this.logged.get(node) ?? []).filter(
+      ({ at }) => view.now - at <= Math.min(MAX_LOG_AGE, shutdown),
     );
-    const cause = bug === null || isTolerated(bug, tolerate ?? []) ? logged : bug;
+    const { text: logged = null, at: loggedAt = 0 } = recent.at(-1) ?? {};
+    const bug = recent.findLast(
+      ({ text }) => isProgrammingError(parseLoggedError(text).message) && !isTolerated(text, tolerate ?? []),
+    );
+    // A line such as "exiting" may follow the cause. But a program that has run on for a while has handled that error.
+    const cause =
+      bug !== undefined && (signalledAt !== null || loggedAt - bug.at <= SECOND) ? bug.text : logged;
+    const sinceBug = bug === undefined ? recent : recent.slice(recent.indexOf(bug) + 1);
     const code = `exit code ${exit.exitCode}`;
     const error = cause === null ? null : parseLoggedError(cause);
     const seen = `${view.name(node)} ended with ${code}${error === null ? '' : `, after ${formatError(error)}`}`;
@@ -126,7 +130,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
         this.shutdowns.isDisturbed(node, program, view.now - shutdown, logged !== null)
       )
         return excuse(SHUTDOWN, seen);
-      if (this.hasDiskFailed(node, program, logged)) return excuse(DISK_FAILED, seen);
+      if (this.hasDiskFailed(node, program, sinceBug)) return excuse(DISK_FAILED, seen);
       if (!hasStartedUp && restart !== false) {
         if (!this.hasFault && !this.unreached.has(node)) this.unexplained.set(node, seen);
         return excuse(FAILED_START, seen);
@@ -151,18 +155,19 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   }
 
   private recordError(node: NodeIndex, text: string): void {
-    const error = { text, at: this.view.now };
-    this.logged.set(node, error);
-    if (isProgrammingError(parseLoggedError(text).message)) this.loggedBugs.set(node, error);
+    const { now } = this.view;
+    const errors = this.logged.getOrInsert(node, []);
+    while (now - (errors[0]?.at ?? now) > MAX_LOG_AGE) errors.shift();
+    errors.push({ text, at: now });
   }
 
   /** Whether an exit follows a failed write or sync at once, or after an error that names the disk. */
-  private hasDiskFailed(node: NodeIndex, { files }: RunningProgram, logged: string | null): boolean {
+  private hasDiskFailed(node: NodeIndex, { files }: RunningProgram, logged: readonly LoggedError[]): boolean {
     const now = this.view.localClock(node);
     const age = Math.min(
       this.view.now - (this.failedSyncs.get(node) ?? -Infinity),
       ...[files.disk, ...files.mounts.values()].map(({ ranOutAt }) => now - (ranOutAt ?? -Infinity)),
     );
-    return age <= (DISK_ERROR.test(logged ?? '') ? MAX_LOG_AGE : SECOND);
+    return age <= (logged.some(({ text }) => DISK_ERROR.test(text)) ? MAX_LOG_AGE : SECOND);
   }
 }
