@@ -167,14 +167,12 @@ testCases(
       { 'before.peers.2': { incarnation: 9 } },
       { 'before.peers': [] },
       { ...inView, 'message.echo': 0 },
+      { ...inView, 'message.echo': -1, at: 240_005 },
     ],
     ['offline after 240000 µs', { at: 240_000 }, { at: 240_004 }],
     [unsampled, { now: 12_001, at: 270_001 }, { now: 12_001, beats: true, at: 270_001 }],
-    [
-      'seen after 269999 µs',
-      { ...inView, 'message.echo': -1 },
-      { ...inView, 'after.peers.2.incarnation': 9 },
-    ],
+    ['seen after 239999 µs', { ...inView, 'message.echo': -1, at: 240_004 }],
+    ['seen after 269999 µs', { ...inView, 'after.peers.2.incarnation': 9 }],
   ],
 );
 

@@ -201,8 +201,7 @@ export class DynamicThreshold {
       const estimate = this.estimates[this.indexOf(node, id)];
       if (estimate === undefined) continue;
       this.report.exercise('dynamic-threshold');
-      const allowed =
-        this.settings.baseTimeout + (this.settings.dynamicAdjustment ? 2 * estimate.average : 0);
+      const allowed = this.timeoutFor(estimate.average);
       const unproven = this.view.localClock(node) - estimate.provenAt;
       if (unproven < allowed || (isPunctual && unproven > allowed + TOLERANCE)) {
         this.violate(node, id, `offline after ${allowed} µs without proof`, `after ${unproven} µs`);
@@ -219,13 +218,19 @@ export class DynamicThreshold {
       const peer = status.peers[id];
       if (peer === undefined || status.view?.online[id] !== false) continue;
       const estimate = this.estimates[this.indexOf(node, id)];
-      if (estimate?.incarnation === peer.incarnation && estimate.provenAt >= 0) continue;
-      const allowed = this.settings.baseTimeout + (this.settings.dynamicAdjustment ? 2 * INITIAL_AVERAGE : 0);
+      const isSampled = estimate?.incarnation === peer.incarnation;
+      if (isSampled && estimate.provenAt >= 0) continue;
+      // A heartbeat that proves nothing still measures the delay.
+      const allowed = this.timeoutFor(isSampled ? estimate.average : INITIAL_AVERAGE);
       const awaited = this.view.localClock(node) - peer.awaitedAt;
       this.report.exercise('dynamic-threshold');
       if (awaited < allowed)
         this.violate(node, id, `offline after ${allowed} µs without proof`, `after ${awaited} µs`);
     }
+  }
+
+  private timeoutFor(average: number): number {
+    return this.settings.baseTimeout + (this.settings.dynamicAdjustment ? 2 * average : 0);
   }
 
   private close(at: number): void {
