@@ -16,9 +16,9 @@ class FailureDetectionFixture extends ControllerFixture {
     this.holds('alive', 0);
   }
 
-  holds(standing: Rumour['standing'], refutation: number): this {
+  holds(standing: Rumour['standing'], refutation: number, node = 2): this {
     const state = this.controller(0);
-    const rumour = { node: 2, address: 'tls:x:1', incarnation: 3, cluster: 1, standing, refutation };
+    const rumour = { node, address: 'tls:x:1', incarnation: 3, cluster: 1, standing, refutation };
     const gossip = { ...state.membership.gossip, entries: [{ update: rumour, since: 0, transmissions: 0 }] };
     return this.release(0, { ...state, membership: { ...state.membership, gossip } });
   }
@@ -53,11 +53,17 @@ describe('the property gossip-buries', () => {
     expect(paused.conditions().pass(1).violated).toEqual([]);
   });
 
-  it('restarts its time limit if a node that was declared dead is listed again', () => {
+  it('restarts its time limit if a node that had to make room is listed again', () => {
     const b = new FailureDetectionFixture().stop(2);
-    b.holds('dead', 0).note(0, { kind: 'gossip', node: 2, standing: 'dead' });
+    b.holds('dead', 0).holds('alive', 0, 1).note(0, { kind: 'gossip', node: 1, standing: 'alive' });
     expect(b.holds('alive', 0).pass(BOUND).violated).toEqual([]);
     expect(b.pass(BOUND).violated).toEqual(['gossip-buries']);
+  });
+
+  it('fails if a node that is still known to be dead is listed as alive again', () => {
+    const b = new FailureDetectionFixture().stop(2);
+    b.holds('dead', 0).note(0, { kind: 'gossip', node: 2, standing: 'dead' });
+    expect(b.holds('alive', 0).pass(BOUND).violated).toEqual(['gossip-buries']);
   });
 
   it('expects nothing for a node that has restarted', () => {

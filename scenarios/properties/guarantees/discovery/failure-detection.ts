@@ -59,7 +59,7 @@ export function failureDetectedWithin(nodes: number, settings: GossipSettings): 
 
 /**
  * An observer's listing of a stopped node as alive or suspect, with the refutation number of that gossip
- * update. The number is -1 once the observer has declared the node dead.
+ * update. The number is -1 once the observer has forgotten the node.
  */
 interface Belief {
   readonly refutation: number;
@@ -106,12 +106,18 @@ class FailureDetectionMonitor implements ClusterMonitor {
     this.report.wakeAt(this.view.now + this.bound);
   }
 
-  /** A controller that then forgets the node can learn of it again from a late message, which begins a new wait. */
+  /**
+   * A controller forgets a dead node after a while, or to make room for another. It can then learn of it again from a
+   * late message, which begins a new wait.
+   */
   onNote(observer: number, note: ClusterTypes['Note']): void {
-    if (note.kind !== 'gossip' || note.standing !== 'dead') return;
-    const beliefs = this.beliefs.get(note.node);
-    const belief = beliefs?.[observer];
-    if (beliefs !== undefined && belief !== undefined) beliefs[observer] = { ...belief, refutation: -1 };
+    if (note.kind !== 'gossip') return;
+    const entries = asController(this.view.state(observer))?.membership.gossip.entries ?? [];
+    for (const [node, beliefs] of this.beliefs) {
+      const belief = beliefs[observer];
+      if (belief !== undefined && !entries.some(({ update }) => update.node === node))
+        beliefs[observer] = { ...belief, refutation: -1 };
+    }
   }
 
   onWake(): void {
