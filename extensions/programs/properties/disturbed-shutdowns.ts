@@ -28,7 +28,7 @@ interface Shutdown {
   waitsSince: Micros | null;
   /** The longest wait that has ended. */
   longestWait: Micros;
-  /** Whether it still has a connection that will not close: a silent one, or that of a client that has lost its power. */
+  /** Whether it still has the connection of a client that will not close it, because it is silent or has lost its power. */
   hasDeadConnection: boolean;
   /** The ports of its connections to servers. */
   readonly ports: Set<number>;
@@ -117,7 +117,7 @@ export class DisturbedShutdowns implements Monitor<ProcessTypes> {
       for (const client of shutdown.clients) shutdown.lateClients.add(client);
     shutdown.clients = ports.established.flatMap(({ side, peer }) => (side === 'server' ? peer : []));
     shutdown.hasDeadConnection =
-      hasSilence ||
+      silent.some(({ side }) => side === 'server') ||
       halfOpenConnections(this.view, program, 'server').some(
         ({ peer, awaitsResponse }) => !awaitsResponse && this.view.starts(peer) > 1,
       );

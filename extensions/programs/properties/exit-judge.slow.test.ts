@@ -476,3 +476,19 @@ it('a program that may restart can exit a while after a programming error that i
   const run = await workerThat(logging("new URL('')") + later(GIVING_UP), { restart: '1s' });
   expect(run.violation).toBeNull();
 });
+
+it('does not excuse a slow shutdown by a silent connection to a server that it does not use', async () => {
+  expect((await stoppedBefore(FORCED_EXIT, BLACKHOLE)).violation?.property).toBe('no-crash');
+});
+
+it("excuses a server's slow shutdown by the silent connection of a client", async () => {
+  const app = programWith(`import net from 'node:net';
+    process.on('SIGTERM', () => { ${FORCED_EXIT} });
+    net.createServer((socket) => socket.resume()).listen(80);`);
+  const client = programWith(`import net from 'node:net';
+    setTimeout(() => net.connect(80, 'app').on('error', () => {}), 1000);`);
+  const run = await observedRun(defineSystem({ nodes: { app, client }, duration: 40 * SECOND }), {
+    faults: [{ at: 5 * SECOND, fault: { kind: 'blackhole', node: 'client' } }, STOP],
+  });
+  expect(run.violation).toBeNull();
+});
