@@ -8,21 +8,29 @@ import {
   projectFolder,
 } from './testing/kept-test.ts';
 
-/** The sampled bugs whose first failure is no evidence about a fix, and the seeds that follow that failure. */
+/** The sampled bugs whose first failure is no evidence about a fix, and the options that lead to another failure. */
 const UNDECIDED = [
-  // The shrunk run depends on a timing that nearly all other seeds move.
-  { bug: 'no-heartbeat-beside-entries', reason: 'too few runs decided catches-up', later: '13..200' },
-  // All other seeds move it.
-  { bug: 'removal-told-by-leader-alone', reason: 'no nearby run failed before it', later: '2..200' },
+  // Few short runs decide the promise that it breaks, whereas each heartbeat shows its step rule.
+  {
+    bug: 'no-heartbeat-beside-entries',
+    reason: 'too few runs decided catches-up',
+    instead: ['--properties', 'heartbeats-reach-every-member'],
+  },
+  // The shrunk run depends on a timing that all other seeds move.
+  {
+    bug: 'removal-told-by-leader-alone',
+    reason: 'no nearby run failed before it',
+    instead: ['--seeds', '2..200'],
+  },
 ];
 
 it.each(await sampledBugs('chaos', 20))(
   'a kept test of %s fails with the bug, and is complete without it',
   async (bug) => {
     const folder = projectFolder();
-    const seeds = UNDECIDED.filter((each) => each.bug === bug).flatMap(({ later }) => ['--seeds', later]);
+    const options = UNDECIDED.find((each) => each.bug === bug)?.instead ?? [];
 
-    const kept = keptScenario(folder, ['--mutant', bug, ...seeds]);
+    const kept = keptScenario(folder, ['--mutant', bug, ...options]);
 
     expectViolation(folder, kept, ['--mutant', bug]);
     await expectQuietPass(folder, kept);
