@@ -264,6 +264,11 @@ testCases(
       ['foundedMs', 'at 18103000: forms'],
       { ...stray, service: { service: {}, lying: null, truthSince: 3_001 } },
     ],
+    // The leader has added the node, whose log then stays the same from one check to the next.
+    [
+      ['foundedMs', 'at 18103000: forms'],
+      { 'ctrl4.state.raft.configuration.members': [], 'ctrl1.state.raft.role.kind': 'leader' },
+    ],
     [
       ['foundedMs', 'µs. Expected a member of the cluster; seen bound, and not'],
       { 'ctrl4.state.raft.configuration.members': [], 'settings.bootstrapExpect': 5 },

@@ -14,7 +14,7 @@ import {
   clusterOnDisk,
 } from '../../tracking/bootstrap-history.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
-import { memberOf } from '../../tracking/log-reading.ts';
+import { lastIndexOf, memberOf } from '../../tracking/log-reading.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 import { declared } from '../../declaration.ts';
 
@@ -43,7 +43,7 @@ const ONE_CLUSTER = declared({ tier: 'guarantee', subject: 'join-validation' }, 
  * requests, and for lost or failed attempts.
  */
 const RETRY_INTERVALS = 4;
-/** The interval between checks while a discovery service still responds wrongly, in microseconds. */
+/** The interval between checks while a discovery service still responds wrongly, or a node catches up, in microseconds. */
 const CHECK_INTERVAL = 10_000_000;
 
 /**
@@ -92,6 +92,9 @@ class OneClusterMonitor implements ClusterMonitor {
   private checkedPeriod = -1;
   /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
+  /** By node that was catching up at the last check: the end of its log then. */
+  private readonly caughtUpTo = new Map<number, number>();
+  private nextCheckAt = 0;
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
@@ -191,7 +194,7 @@ class OneClusterMonitor implements ClusterMonitor {
   onWake(): void {
     const { view } = this;
     const since = Math.max(this.since, truthfulSince(view));
-    if (!this.isBootstrapping || this.checkedPeriod >= since) return;
+    if (!this.isBootstrapping || this.checkedPeriod >= since || view.now < this.nextCheckAt) return;
     if (view.now < since + this.bound) {
       if (view.now >= this.since + this.bound)
         this.report.wakeAt(Math.max(since + this.bound, view.now + CHECK_INTERVAL));
@@ -210,6 +213,12 @@ class OneClusterMonitor implements ClusterMonitor {
       const state = asController(view.state(node));
       if (state === undefined || state.raft.durable.removed || this.left.has(node)) continue;
       if (state.cluster === 0 ? this.awaitsRemoval(node) : isMember(state.raft)) continue;
+      if (this.catchesUp(node, state)) {
+        this.checkedPeriod = -1;
+        this.nextCheckAt = view.now + CHECK_INTERVAL;
+        this.report.wakeAt(this.nextCheckAt);
+        continue;
+      }
       this.report.violate('forms', {
         node,
         message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFewHint()}`,
@@ -219,6 +228,26 @@ class OneClusterMonitor implements ClusterMonitor {
       });
       return;
     }
+  }
+
+  /**
+   * Whether a leader has added a node, and the node's log has grown since the last check. The node learns that it is a member
+   * only from that entry, and the settings may allow only a few entries in each round trip.
+   */
+  private catchesUp(node: number, { raft: { durable } }: ControllerState): boolean {
+    const { view, caughtUpTo } = this;
+    const hasGrown = lastIndexOf(durable.log) > (caughtUpTo.get(node) ?? 0);
+    caughtUpTo.set(node, lastIndexOf(durable.log));
+    return (
+      hasGrown &&
+      memberNodes(view).some((other) => {
+        const raft = asController(view.state(other))?.raft;
+        return (
+          raft?.role.kind === 'leader' &&
+          memberOf(raft.configuration, node)?.incarnation === durable.incarnation
+        );
+      })
+    );
   }
 
   /** Whether a leader still has a blank node's lost disk as a member, which only an operator may remove. */
