@@ -3,12 +3,18 @@ import { AUTHORITY, CERTIFICATES } from './certificates.generated.ts';
 import { HOSTS, PEER_PORT, RESTART_CODE, WEB_PORT } from './deployment.ts';
 import type { Deployment } from './deployment.ts';
 
+/** The lock of a member's folder does without this file, as on other systems than Linux. */
+export const PROCESS_STATUS = '/proc/N/stat';
+
+/** A machine also exits in order to be restarted. */
+export const TOLERATED = [PROCESS_STATUS, `exit code ${RESTART_CODE}`];
+
 /** Returns the files and the environment of one of the cluster's machines. */
 export function machineOptions(name: string, deployment: Deployment): ProgramOptions {
   const { cert = '', key = '' } = CERTIFICATES[name] ?? {};
   return {
     env: { DEPLOYMENT: JSON.stringify(deployment) },
-    tolerate: [`exit code ${RESTART_CODE}`],
+    tolerate: TOLERATED,
     files: {
       'ca.pem': AUTHORITY,
       'own.pem': cert,

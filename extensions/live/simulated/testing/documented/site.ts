@@ -1,6 +1,7 @@
 import { SECOND } from 'lockstep';
 import type { ProgramOptions } from 'lockstep';
 import { AUTHORITY, CERTIFICATES } from '../certificates.generated.ts';
+import { PROCESS_STATUS } from '../machine-options.ts';
 import { PEER_PORT, WEB_PORT } from '../deployment.ts';
 
 /** The blank controller that joins during a run, and the only member of another cluster. */
@@ -32,6 +33,7 @@ export function machineOf(name: string, site: Site): ProgramOptions {
   const { cert = '', key = '' } = CERTIFICATES[name] ?? {};
   return {
     files: { 'ca.pem': AUTHORITY, 'own.pem': cert, 'own.key': key, 'ctrl.yml': configurationOf(name, site) },
+    tolerate: [PROCESS_STATUS],
   };
 }
 

@@ -2,8 +2,8 @@ import { MILLISECOND, MINUTE, SECOND, defineSystem, program } from 'lockstep';
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
 import { defineExcuse } from '../../../../../sim/index.ts';
 import { AUTHORITY, CERTIFICATES } from '../certificates.generated.ts';
-import { RESTART_CODE } from '../deployment.ts';
 import type { Role } from '../deployment.ts';
+import { TOLERATED } from '../machine-options.ts';
 import { CHECKS } from './promises.ts';
 import type { Observation } from './promises.ts';
 import { NAMES } from './service.ts';
@@ -68,12 +68,11 @@ export function operatorSystem(role: Role): DefinedSystem {
     ] as const;
   });
   const files = { 'ca.pem': AUTHORITY, ...Object.fromEntries(identities) };
-  const tolerate = [`exit code ${RESTART_CODE}`];
   const system = defineSystem({
     defaultProperties: false,
     nodes: {
       ...Object.fromEntries(
-        MACHINES.map((name) => [name, program(`./machine/${role}.ts`, { files, tolerate })]),
+        MACHINES.map((name) => [name, program(`./machine/${role}.ts`, { files, tolerate: TOLERATED })]),
       ),
       [OPERATOR]: program('./main.ts', { env: { ROLE: role } }),
     },
