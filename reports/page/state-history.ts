@@ -46,8 +46,6 @@ class ValueNode {
   /** The keys of the last recorded object, and the children with these names. Most states have the keys of the one before. */
   keys: readonly string[] = [];
   fields: readonly ValueNode[] = [];
-  /** The values of those fields. Most are unchanged in the next state, and their nodes need not be visited. */
-  values: readonly unknown[] = [];
   /** The children that are items of a list, by index. */
   readonly items: ValueNode[] = [];
   /** The last recorded integer and the version of the last change. Both are stored as differences. */
@@ -163,16 +161,10 @@ export class StateHistory {
       for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, version);
       branch.keys = keys;
       branch.fields = keys.map((name) => childOf(branch, name));
-      branch.values = [];
     }
-    const known = branch.values;
     const values = Object.values(fields);
-    for (let i = 0; i < values.length; i += 1) {
-      const value = values[i];
-      if (i >= known.length || !Object.is(value, known[i]) || isList(value))
-        this.put(branch.fields[i] ?? missing('field'), version, value, depth);
-    }
-    branch.values = values;
+    for (let i = 0; i < values.length; i += 1)
+      this.put(branch.fields[i] ?? missing('field'), version, values[i], depth);
   }
 
   private putItems(
@@ -199,7 +191,6 @@ export class StateHistory {
     if (branch.shape !== OBJECT && branch.shape !== LIST) return;
     for (const child of branch.children.values()) this.end(child, version);
     branch.length = 0;
-    branch.values = [];
   }
 
   private become(branch: ValueNode, shape: ValueNode['shape'], version: number, code: number): void {
@@ -225,13 +216,6 @@ function areSame(keys: readonly string[], others: readonly string[]): boolean {
   if (keys.length !== others.length) return false;
   for (let i = 0; i < keys.length; i += 1) if (keys[i] !== others[i]) return false;
   return true;
-}
-
-/** Whether a value is recorded as a list, which can change in place. */
-function isList(value: unknown): boolean {
-  return (
-    typeof value === 'object' && (Array.isArray(value) || value instanceof Set || ArrayBuffer.isView(value))
-  );
 }
 
 /** Returns the items of an array, set or typed array, or null for any other object. */

@@ -5,15 +5,6 @@ import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { listOf } from '../../nodes/releases/own-version.ts';
 
 const REQUEST = { kind: 'http', tag: 0, method: 'GET' } as const;
-const LEADER_ENDPOINT = { ...REQUEST, target: '/health-checks/controller/raft' };
-const RAFT_CHECKS = { ...REQUEST, target: '/raft-checks' };
-
-/** The row of a listed controller. An HTML report compares them after every step, which is fastest for constants. */
-const ROWS = {
-  leader: { online: 'leader, online', offline: 'leader, offline' },
-  voter: { online: 'voter, online', offline: 'voter, offline' },
-  learner: { online: 'learner, online', offline: 'learner, offline' },
-} as const;
 
 /**
  * Returns a controller's responses to an operator's commands and health checks, or undefined for other nodes.
@@ -26,12 +17,16 @@ export function operatorResponses(
 ): OperatorAnswers | undefined {
   const controller = asController(state);
   if (controller === undefined) return undefined;
-  const { status } = handleHttpRequest(controller.raft, LEADER_ENDPOINT, now);
-  const { body } = handleHttpRequest(controller.raft, RAFT_CHECKS, now);
+  const { status } = handleHttpRequest(
+    controller.raft,
+    { ...REQUEST, target: '/health-checks/controller/raft' },
+    now,
+  );
+  const { body } = handleHttpRequest(controller.raft, { ...REQUEST, target: '/raft-checks' }, now);
   const unhealthy = (body?.data.checks ?? []).filter(({ healthy }) => !healthy).map(({ id }) => id);
   const rows = listOf(controller).map(({ id, isLeader, isVoter, online }) => {
-    const row = isLeader ? ROWS.leader : isVoter ? ROWS.voter : ROWS.learner;
-    return [names[id] ?? String(id), online ? row.online : row.offline] as const;
+    const role = isLeader ? 'leader' : isVoter ? 'voter' : 'learner';
+    return [names[id] ?? String(id), `${role}, ${online ? 'online' : 'offline'}`] as const;
   });
   return {
     'leaderless warning': controller.leaderless.level,
