@@ -221,6 +221,7 @@ const seeded = (node: number) => ({
   fixed: { settings: { discovery: { seeds: [0], services: [] } } },
 });
 const stray = { 'ctrl4.state.cluster': 0 };
+const added = { 'ctrl4.state.raft.configuration.members': [], 'ctrl1.state.raft.role.kind': 'leader' };
 
 // Four retries and the elections take 8.1 s. `clusters` lists the clusters to which ctrl4 has belonged.
 testCases(
@@ -265,10 +266,9 @@ testCases(
       { ...stray, service: { service: {}, lying: null, truthSince: 3_001 } },
     ],
     // The leader has added the node, whose log then stays the same from one check to the next.
-    [
-      ['foundedMs', 'at 18103000: forms'],
-      { 'ctrl4.state.raft.configuration.members': [], 'ctrl1.state.raft.role.kind': 'leader' },
-    ],
+    [['foundedMs', 'at 18103000: forms'], { ...added, 'ctrl1.state.raft.configuration.index': 9 }],
+    // It already has the entry that adds it.
+    [['foundedMs', 'at 8103000: forms'], added],
     [
       ['foundedMs', 'µs. Expected a member of the cluster; seen bound, and not'],
       { 'ctrl4.state.raft.configuration.members': [], 'settings.bootstrapExpect': 5 },

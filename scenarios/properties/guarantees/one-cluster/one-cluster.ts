@@ -31,7 +31,7 @@ const ONE_CLUSTER = declared({ tier: 'guarantee', subject: 'join-validation' }, 
     id: 'forms',
     subject: 'discovery',
     sentence:
-      'A cluster is bootstrapped within the bound once `bootstrapExpect` controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that has accepted a proposed initial configuration, or that such a proposal names. Once all controllers do so, each that was not removed, and has not lost the disk of a member, belongs to the cluster, if the timeouts leave time for elections.',
+      'A cluster is bootstrapped within the bound once `bootstrapExpect` controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that has accepted a proposed initial configuration, or that such a proposal names. Once all controllers do so, each that was not removed, and has not lost the disk of a member, belongs to the cluster or is catching up with it, if the timeouts leave time for elections.',
     requirements: ['S0.2', 'S0.4', 'S0.5'],
     kind: 'eventually',
   },
@@ -231,8 +231,8 @@ class OneClusterMonitor implements ClusterMonitor {
   }
 
   /**
-   * Whether a leader has added a node, and the node's log has grown since the last check. The node learns that it is a member
-   * only from that entry, and the settings may allow only a few entries in each round trip.
+   * Whether a node's log has grown since the last check, but still lacks a leader's configuration that has the node. It learns
+   * of its membership only from the log, and the settings may allow only a few entries in each round trip.
    */
   private catchesUp(node: number, { raft: { durable } }: ControllerState): boolean {
     const { view, caughtUpTo } = this;
@@ -244,6 +244,7 @@ class OneClusterMonitor implements ClusterMonitor {
         const raft = asController(view.state(other))?.raft;
         return (
           raft?.role.kind === 'leader' &&
+          lastIndexOf(durable.log) < raft.configuration.index &&
           memberOf(raft.configuration, node)?.incarnation === durable.incarnation
         );
       })
