@@ -492,3 +492,17 @@ it("excuses a server's slow shutdown by the silent connection of a client", asyn
   });
   expect(run.violation).toBeNull();
 });
+
+it('a program that may restart fails if it drains and exits after reading a property of null', async () => {
+  const run = await workerThat(logging('null.first') + later(EXITING), { restart: '1s' });
+  expect(run.violation?.message).toContain("reading 'first'");
+});
+
+it('a full disk excuses the exit of a program that has handled a read of null earlier', async () => {
+  const run = await workerThat(
+    logging('null.first') + later(`${FAILED_WRITE} process.exit(1);`),
+    {},
+    FULL_DISK,
+  );
+  expect(run.violation).toBeNull();
+});

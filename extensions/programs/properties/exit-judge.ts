@@ -18,6 +18,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import {
   formatError,
+  isEngineError,
   isProgrammingError,
   isTolerated,
   parseLoggedError,
@@ -110,14 +111,12 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const recent = (this.logged.get(node) ?? []).filter(
       ({ at }) => view.now - at <= Math.min(MAX_LOG_AGE, shutdown),
     );
-    const { text: logged = null, at: loggedAt = 0 } = recent.at(-1) ?? {};
-    const bug = recent.findLast(
+    const logged = recent.at(-1)?.text ?? null;
+    const bugAt = recent.findLastIndex(
       ({ text }) => isProgrammingError(parseLoggedError(text).message) && !isTolerated(text, tolerate ?? []),
     );
-    // A line such as "exiting" may follow the cause. But a program that has run on for a while has handled that error.
-    const cause =
-      bug !== undefined && (signalledAt !== null || loggedAt - bug.at <= SECOND) ? bug.text : logged;
-    const sinceBug = bug === undefined ? recent : recent.slice(recent.indexOf(bug) + 1);
+    const [bug, sinceBug] = [recent[bugAt], recent.slice(bugAt + 1)];
+    const cause = bug !== undefined && (signalledAt !== null || leadsTo(bug, sinceBug)) ? bug.text : logged;
     const code = `exit code ${exit.exitCode}`;
     const error = cause === null ? null : parseLoggedError(cause);
     const seen = `${view.name(node)} ended with ${code}${error === null ? '' : `, after ${formatError(error)}`}`;
@@ -168,6 +167,19 @@ export class ExitJudge implements Monitor<ProcessTypes> {
       this.view.now - (this.failedSyncs.get(node) ?? -Infinity),
       ...[files.disk, ...files.mounts.values()].map(({ ranOutAt }) => now - (ranOutAt ?? -Infinity)),
     );
-    return age <= (logged.some(({ text }) => DISK_ERROR.test(text)) ? MAX_LOG_AGE : SECOND);
+    return age <= (namesDisk(logged) ? MAX_LOG_AGE : SECOND);
   }
+}
+
+function namesDisk(errors: readonly LoggedError[]): boolean {
+  return errors.some(({ text }) => DISK_ERROR.test(text));
+}
+
+/**
+ * Whether a programming error has caused the later lines, such as "exiting". If the program has run on for a while, it
+ * may have handled a library's `TypeError` for bad input, or met a failing disk since.
+ */
+function leadsTo({ text, at }: LoggedError, later: readonly LoggedError[]): boolean {
+  const isRecent = (later.at(-1)?.at ?? at) - at <= SECOND;
+  return isRecent || (isEngineError(parseLoggedError(text).message) && !namesDisk(later));
 }
