@@ -82,6 +82,8 @@ export function systemShrinking(
   return new RunShrinking(reduction.start, {
     ...reduction,
     specOf: (candidate) => specOf(loaded, { input: reduction.inputOf(candidate), selected }),
+    wholeSpecOf: (candidate) =>
+      specOf(loaded, { input: reduction.inputOf(candidate), selected: failure.selected }),
     withOrigin(candidate, file, original, shrunk) {
       const { samples, ...lasting } = (known ??= originOf(original));
       const larger = largerRuns(candidate, samples, reduction, loaded.system).map((each) =>

@@ -1,7 +1,7 @@
 import type { Micros } from '../primitives/clock/micros.ts';
 import type { ReachedState } from '../primitives/plan/awaited-state.ts';
 import { incarnationInOrder } from '../primitives/plan/event-order.ts';
-import type { ArmableFault } from '../primitives/plan/fault-plan.ts';
+import type { ArmableFault, TimedRequest } from '../primitives/plan/fault-plan.ts';
 import type { ProcessTypes } from '../primitives/process/process.ts';
 import type { Inspect, WorldView } from '../checks/property/world-view.ts';
 import { streams } from '../primitives/random/streams.ts';
@@ -314,6 +314,11 @@ export class World<T extends ProcessTypes> {
     this.world.streams.redraw(seed);
     this.agenda.keepOnly(kept ?? { faults: new Set() });
     if (kept !== undefined) this.injector.endAllBut(kept.faults);
+  }
+
+  /** The requests that monitors have sent so far. */
+  get probed(): readonly TimedRequest[] {
+    return this.probes.sent;
   }
 
   /** Ends the run now, with the final checks of its monitors, unless it is over already. */

@@ -1,5 +1,6 @@
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
+import type { TimedRequest } from '../../primitives/plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import { advanceClocks } from '../nodes/timer-slot.ts';
 import { PROBES } from '../state/world-event.ts';
@@ -13,6 +14,8 @@ import type { Additions } from './additions.ts';
  * in every second of the recovery.
  */
 export class Probes<T extends ProcessTypes> {
+  /** The requests so far, as a plan would have them. */
+  readonly sent: TimedRequest[] = [];
   private readonly world: WorldState<T>;
   private readonly waiting: { readonly node: NodeIndex; readonly body: T['Request'] }[] = [];
   private jump: Micros = 0;
@@ -37,7 +40,10 @@ export class Probes<T extends ProcessTypes> {
   send(event: WorldEvent<T>, additions: Additions<T>): void {
     if (this.jump > 0) advanceClocks(this.world, this.jump);
     this.jump = 0;
-    for (const { node, body } of this.waiting.splice(0)) additions.request(node, body);
+    for (const { node, body } of this.waiting.splice(0)) {
+      additions.request(node, body);
+      this.sent.push({ at: event.time, node: this.world.machine(node).name, body });
+    }
     event.time += SECOND;
     this.world.queue.push(event);
   }
