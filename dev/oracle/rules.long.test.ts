@@ -71,7 +71,8 @@ describe("check-config objects to a lease exactly if hashicorp/raft's leader los
     ['450ms', '1s', 'sound'],
   ])('commitTimeout %s, leaderLeaseTimeout %s: %s', async (commitTimeout, leaderLeaseTimeout, verdict) => {
     const settings = { electionTimeout: '20s', heartbeatTimeout: '20s', commitTimeout, leaderLeaseTimeout };
-    const { elections, stepDowns } = await outcomeOf(settings, 900 * SECOND);
+    // A lease of 3.5 s is lost only if the pauses between the heartbeats to both followers are long at once.
+    const { elections, stepDowns } = await outcomeOf(settings, 9_000 * SECOND);
     expect(verdictOn(settings)).toBe(verdict);
     expect(elections).toBeGreaterThan(0);
     expect(stepDowns > 0).toBe(verdict !== 'sound');
