@@ -31,6 +31,8 @@ const ABSENCES = [
   ['pause', 1],
 ] as const;
 
+const WRITES_IN_ROUND_TRIP = 8;
+
 /** The time that programs get to start, before their first election. */
 const STARTUP = SECOND / 2;
 
@@ -150,7 +152,8 @@ export class OperatorEpisodes {
     for (const kind of procedure) {
       this.elapsed += this.time(0, 1, gap);
       // While an entry is on its way, the possible successors differ in their logs.
-      if (kind === 'stepDown' || kind === 'transfer') {
+      if (kind === 'stepDown') this.keepWriting();
+      else if (kind === 'transfer') {
         this.write(1);
         this.elapsed += this.time(0.5, 2, this.choices.latency);
       }
@@ -164,6 +167,14 @@ export class OperatorEpisodes {
     if (writes === null) return;
     for (let left = count; left > 0; left -= 1)
       this.writes.push({ ...this.due(), node: ACTOR, body: writes.body(this.writes.length + 1) });
+  }
+
+  /** Writes throughout a round trip, so that any member may be the one that is furthest ahead when the leader picks one. */
+  private keepWriting(): void {
+    for (let count = 0; count < WRITES_IN_ROUND_TRIP; count += 1) {
+      this.write(1);
+      this.elapsed += this.time(1, 3, this.choices.latency / WRITES_IN_ROUND_TRIP);
+    }
   }
 
   /** Takes the leader away before its last operation is replicated, before it is committed, or just afterwards. */
