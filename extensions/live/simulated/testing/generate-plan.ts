@@ -66,8 +66,8 @@ function slowLeader(plan: Plan): void {
   const leader = plan.host();
   const at = FORMED + 3 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
-  // Saves of more than an election timeout depose a leader anyway. Only the shorter ones need its handover.
-  plan.inject(at, slowDisk(leader, plan.random.pick([2500, 1500, 800, 700]), LONG_FAULT_END - at));
+  // Two saves in a row that far exceed an election timeout depose a leader anyway. Only the shortest need its handover.
+  plan.inject(at, slowDisk(leader, plan.random.pick([2500, 1500, 800, 620]), LONG_FAULT_END - at));
   plan.expectService(at, FAILOVER_SECONDS);
 }
 
