@@ -2,4 +2,4 @@
  * The version of the package, which controllers and members report. It is a constant because this code also runs in
  * users' bundles, which have no `package.json`. A test compares the two.
  */
-export const RELEASE = '0.5.0';
+export const RELEASE = '0.6.0';
