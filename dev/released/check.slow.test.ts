@@ -87,8 +87,8 @@ it('check --in-place accepts the stored id, and otherwise reports it with every 
   expect(disposable.code).toBe(1);
 });
 
-it('the recording, the accepted cause and the kept experiment of de7332eb still work', async () => {
-  const later = join(sandbox.directory, 'service-de7332eb');
+it.each(['de7332eb', '63c6cb2c'])('the files of check that %s has written still work', async (release) => {
+  const later = join(sandbox.directory, `service-${release}`);
   symlinkSync(inRepository('node_modules'), join(later, 'node_modules'));
   const checked = await lockstep(later, 'check', '--jobs', '1', '--json');
   expect(JSON.parse(checked.stdout)).toMatchObject({

@@ -7,13 +7,23 @@ import { availablePorts } from '../../extensions/live/index.ts';
 import { ROOT } from '../documents/testing/readme.ts';
 import { testManualCommands } from './testing/manual-commands.ts';
 import { releasedProject, unpacked } from './testing/released-project.ts';
-import { MEMBERS, SCENARIOS, SHARDS, TRACES, mergedResultIn, projectOf } from './testing/stored-files.ts';
+import {
+  MEMBERS,
+  SCENARIOS,
+  SECRETS,
+  SHARDS,
+  TRACES,
+  mergedResultIn,
+  projectOf,
+} from './testing/stored-files.ts';
 import { linesOf } from './testing/stored-trace.ts';
 
 const sandbox = releasedProject();
 const { directory } = sandbox;
 const env = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^(?:VITEST|NODE_ENV$|TEST$)/.test(name)),
+  Object.entries({ ...process.env, ...SECRETS }).filter(
+    ([name]) => !/^(?:VITEST|NODE_ENV$|TEST$)/.test(name),
+  ),
 );
 const execute = (folder: string, program: string, ...argv: string[]) =>
   spawnSync(program, argv, { cwd: join(directory, folder), env, encoding: 'utf8', maxBuffer: 2 ** 28 });
@@ -78,9 +88,13 @@ describe('a stored file opens in the installed package:', () => {
     'the test of %s',
     (file) => {
       const name = basename(file, '.yaml');
-      const { status, stdout, stderr } = existsSync(join(directory, dirname(file), `${name}.test.mjs`))
-        ? execute(dirname(file), process.execPath, '--test', `${name}.test.mjs`)
-        : execute(projectOf(file), binary('vitest'), 'run', name);
+      const folder = [dirname(file), join(projectOf(file), 'lockstep/regressions')].find((each) =>
+        existsSync(join(directory, each, `${name}.test.mjs`)),
+      );
+      const { status, stdout, stderr } =
+        folder === undefined
+          ? execute(projectOf(file), binary('vitest'), 'run', name)
+          : execute(folder, process.execPath, '--test', `${name}.test.mjs`);
       expect(stripVTControlCharacters(stdout + stderr)).toContain(`VIOLATED  ${name.replace(/-\w+$/, '')}`);
       expect(status).toBe(1);
     },

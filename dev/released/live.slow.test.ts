@@ -8,6 +8,7 @@ import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { RunningController, availablePorts, writeClusterFiles } from '../../extensions/live/index.ts';
 import { WebClient } from '../../extensions/live/testing/web-client.ts';
+import * as removing from './63c6cb2c/project/removing-stores.ts';
 import { streamingStore } from './ac490a1c/project/streaming-store.ts';
 import { store } from './project/store.ts';
 import { releasedProject, releasedText } from './testing/released-project.ts';
@@ -66,17 +67,57 @@ it.each([
   { version: 2, commit: 'e56089d0', machine: 'streaming' },
   { version: 2, commit: '543b9a78', machine: 'streaming' },
   { version: 2, commit: 'de7332eb', machine: 'streaming' },
+  { version: 2, commit: '63c6cb2c', machine: 'streaming' },
 ])('the backup of $commit (version $version) is restored with all of its data', async (stored) => {
   const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
   await restoreMember(settings, file(`stored/members/${stored.commit}/members.backup`), () => true);
   expect(await expectKeys(settings, stored.machine, 7)).toEqual(['a']);
 });
 
-it('controllers that were joined with init and add find each other from their stored folders', async () => {
-  // The folders hold the members' addresses, so the ports are those of the stored configuration files.
-  const controllers = [1, 2, 3].map((n) => ({ id: `ctrl${n}`, peerPort: 26_260 + n, webPort: 26_280 + n }));
-  await writeClusterFiles(sandbox.directory, { controllers });
-  cpSync(file('stored/added-controllers'), sandbox.directory, { recursive: true });
+/** Starts version 2 of the service, in which the commands that have failed would remove the keys 1 to 7. */
+async function expectFailuresFinal(
+  settings: Required<RecoverySettings>,
+  machine: string,
+  upgrade: { readonly machineVersion?: number },
+) {
+  const member = await (machine === 'plain'
+    ? startMember({ ...settings, ...upgrade, machine: removing.plainStore(2) })
+    : startMember({ ...settings, ...upgrade, machine: removing.streamingStore(2) }));
+  running.push(member);
+  for (let key = 1; key <= 7; key += 1) expect(await member.read(`key ${key}`)).toBe('é'.repeat(key));
+  return member;
+}
+
+it.each([
+  { machine: 'plain', upgrade: {} },
+  { machine: 'plain', upgrade: { machineVersion: 1 } },
+  { machine: 'streaming', upgrade: { machineVersion: 1 } },
+])(
+  'failed commands in the folders of a $machine machine stay without effect after the upgrade $upgrade',
+  async ({ machine, upgrade }) => {
+    const settings = await membersIn(`stored/members/63c6cb2c-failed-${machine}`);
+    const [a] = await Promise.all(settings.map((each) => expectFailuresFinal(each, machine, upgrade)));
+    await a?.propose({ key: 'key 7' });
+    expect(await a?.read('key 7')).toBeNull();
+  },
+);
+
+it.each(['plain', 'streaming'])(
+  'failed commands stay without effect in a restored %s machine',
+  async (machine) => {
+    const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
+    await restoreMember(
+      settings,
+      file(`stored/members/63c6cb2c-failed-${machine}/members.backup`),
+      () => true,
+    );
+    expect((await expectFailuresFinal(settings, machine, { machineVersion: 1 })).voters).toEqual(['a']);
+  },
+);
+
+/** Starts three controllers from stored folders, and reads one of the keys 1 to 3 through each. */
+async function expectStoredKeys(folder: string, controllers: readonly { id: string; webPort: number }[]) {
+  cpSync(file(folder), sandbox.directory, { recursive: true });
   for (const { id } of controllers)
     running.push(await RunningController.start(readLiveConfig(`${id}.yml`, sandbox.host()), () => {}));
 
@@ -86,6 +127,22 @@ it('controllers that were joined with init and add find each other from their st
   await expect
     .poll(readThroughEach, { timeout: 60_000, interval: 200 })
     .toMatchObject([11, 22, 33].map((value) => ({ json: { data: { value } } })));
+}
+
+it('controllers start at other addresses from folders that hold their old ones', async () => {
+  const ports = await availablePorts([0, 0, 0, 0, 0, 0]);
+  const controllers = [0, 1, 2].map((at) => {
+    return { id: `ctrl${at + 1}`, peerPort: ports[2 * at] ?? 0, webPort: ports[2 * at + 1] ?? 0 };
+  });
+  await writeClusterFiles(sandbox.directory, { controllers });
+  await expectStoredKeys('stored/controllers-63c6cb2c', controllers);
+});
+
+it('controllers that were joined with init and add find each other from their stored folders', async () => {
+  // The folders hold the members' addresses, so the ports are those of the stored configuration files.
+  const controllers = [1, 2, 3].map((n) => ({ id: `ctrl${n}`, peerPort: 26_260 + n, webPort: 26_280 + n }));
+  await writeClusterFiles(sandbox.directory, { controllers });
+  await expectStoredKeys('stored/added-controllers', controllers);
 });
 
 it('controllers restart from their stored folders with all of their data', async () => {

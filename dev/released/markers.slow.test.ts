@@ -5,9 +5,11 @@ import { expect, it } from 'vitest';
 import { LocalMembers, eventually } from '../../extensions/live/member/testing/local-members.ts';
 import { store } from './project/store.ts';
 
-/** The folders that `543b9a78/project/marked-members.ts` has written with two releases. */
+/** The folders that `543b9a78/project/marked-members.ts` has written with each release. */
 const STORED = join(import.meta.dirname, '543b9a78/project/stored/marked-members');
-const LATER = join(import.meta.dirname, 'de7332eb/project/stored/marked-de7332eb');
+const LATER = ['de7332eb', '63c6cb2c'].map((release) =>
+  join(import.meta.dirname, `${release}/project/stored/marked-${release}`),
+);
 
 async function withFolders(folders: Readonly<Record<string, string>>, from = STORED): Promise<LocalMembers> {
   const local = await LocalMembers.named('a', 'b');
@@ -23,7 +25,7 @@ const MARKERS = [
   ['replaced', 'has replaced'],
 ];
 
-it.each([STORED, LATER].flatMap((from) => MARKERS.map((each) => [...each, from])))(
+it.each([STORED, ...LATER].flatMap((from) => MARKERS.map((each) => [...each, from])))(
   'the marker %s keeps a member from starting, until it is recovered (%#)',
   async (stored, reason, from) => {
     const local = await withFolders({ b: stored }, from);

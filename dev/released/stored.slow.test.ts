@@ -1,20 +1,23 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { MergedTrace, readRecording } from '../../extensions/live/index.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
 import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
-import { SCENARIOS, SHARDS, TRACES, mergedResultIn } from './testing/stored-files.ts';
+import { SCENARIOS, SECRETS, SHARDS, TRACES, mergedResultIn } from './testing/stored-files.ts';
 
 let sandbox: Sandbox;
 beforeEach(() => {
   sandbox = releasedProject();
+  sandbox.environment = { ...SECRETS };
+  for (const [name, value] of Object.entries(SECRETS)) vi.stubEnv(name, value);
 });
 afterEach(() => {
   sandbox.remove();
+  vi.unstubAllEnvs();
 });
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
@@ -88,19 +91,14 @@ describe('a trace', () => {
   });
 });
 
-it('a campaign that was interrupted by Ctrl-C is read, and is not resumed with other code', async () => {
-  const name = readdirSync(join(sandbox.directory, 'stored')).find((each) => each.endsWith('.record')) ?? '';
-  const [, content] = linesOf(sandbox, `stored/${name}`);
+it.each([
+  ['stored', '--seeds 1..12 --scenario ./raft.yaml --properties linearizable,log-matching'],
+  ['kept-63c6cb2c/stored', '--seeds 1..100000 --scenario calm'],
+])('the interrupted campaign in %s is read, and is not resumed with other code', async (folder, campaign) => {
+  const name = readdirSync(join(sandbox.directory, folder)).find((each) => each.endsWith('.record')) ?? '';
+  const [, content] = linesOf(sandbox, `${folder}/${name}`);
   const { code } = content as { readonly code: string };
-  const campaign = [
-    '--seeds',
-    '1..12',
-    '--scenario',
-    './raft.yaml',
-    '--properties',
-    'linearizable,log-matching',
-  ];
-  expect(await run(...campaign, '--jobs', '1', '--out', 'stored', '--resume')).toBe(2);
+  expect(await run(...campaign.split(' '), '--jobs', '1', '--out', folder, '--resume')).toBe(2);
   expect(sandbox.stderr).toContain(`the code of Lockstep has changed (it was ${code}`);
 });
 
@@ -128,8 +126,11 @@ function kindOf(step: Recorded): string {
   return ['start', 'request', 'timer'].find((kind) => kind in step) ?? 'unknown';
 }
 
-it("a controller's recording is read in full", async () => {
-  const path = unpacked(sandbox, 'stored/recording.jsonl.gz');
+it.each([
+  ['stored/recording.jsonl.gz', 'ctrl1'],
+  ['stored/recording-63c6cb2c.jsonl.gz', 'ctrl2'],
+])("the controller's recording %s is read in full", async (file, name) => {
+  const path = unpacked(sandbox, file);
   const recorded = linesOf(sandbox, path) as Recorded[];
   const sent = recorded.flatMap(({ did }) => did.flatMap(outlineOf));
   const found: { kinds: string[]; sent: string[] } = { kinds: [], sent: [] };
@@ -147,6 +148,6 @@ it("a controller's recording is read in full", async () => {
   else
     expect(JSON.parse(sandbox.stdout)).toMatchObject({
       verdict: 'same',
-      recordings: [{ name: 'ctrl1', steps: recorded.length }],
+      recordings: [{ name, steps: recorded.length }],
     });
 });

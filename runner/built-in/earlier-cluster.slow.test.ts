@@ -4,7 +4,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { createBackend } from '../create-backend.ts';
 
-const LAST_RELEASE = 'de7332eb';
+const LAST_RELEASE = '63c6cb2c';
+const RELEASE_0_4 = 'de7332eb';
 
 /** A shallow clone lacks it. */
 const hasLastRelease =
@@ -18,6 +19,11 @@ describe.skipIf(!hasLastRelease)('--upgrade-from for the built-in cluster', () =
 
   it('default seeds upgrade the controllers of the last release', async () => {
     expect(await lockstep('--upgrade-from', LAST_RELEASE, '--seeds', '1..4')).toBe(0);
+    expect(sandbox.stdout).toMatch(/^PASSED/m);
+  });
+
+  it('controllers of 0.4.0 are exempt from the rules that they do not keep', async () => {
+    expect(await lockstep('--upgrade-from', RELEASE_0_4, '--seeds', '1..4')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*exempt on or under a controller of 0\.4\.0/m);
   });
 

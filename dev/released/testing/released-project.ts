@@ -16,6 +16,7 @@ const PROJECTS = [
   'e56089d0',
   '543b9a78',
   'de7332eb',
+  '63c6cb2c',
 ].map((release) => fileURLToPath(new URL(`../${release}/project`, import.meta.url)));
 
 /** Returns a sandbox with a copy of the project folder in which the releases stored their files. */

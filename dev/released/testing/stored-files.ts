@@ -1,5 +1,8 @@
 import { releasedText } from './released-project.ts';
 
+/** The variables that stored files name in place of secrets. The release wrote those files with other values. */
+export const SECRETS = { SHOP_TOKEN: 'rotated-Hw52nCd94pYs' };
+
 /** Scenario files, each with a trace that has its plan. */
 export const SCENARIOS: readonly (readonly [string, string])[] = [
   ['raft.yaml', 'stored/raft-plan.json'],
@@ -32,6 +35,15 @@ export const SCENARIOS: readonly (readonly [string, string])[] = [
     'manual/test-a-protocol/lockstep/regressions/no-two-customers-have-the-same-ticket-29dfd6.yaml',
     'manual/test-a-protocol/stored/shrunk.jsonl.gz',
   ],
+  ['kept-63c6cb2c/lockstep/regressions/linearizable-e41bd1.yaml', 'kept-63c6cb2c/stored/stale-read.jsonl.gz'],
+  [
+    'kept-63c6cb2c/lockstep/regressions/no-two-customers-have-the-same-ticket-29dfd6.yaml',
+    'kept-63c6cb2c/stored/tickets.jsonl.gz',
+  ],
+  [
+    'kept-63c6cb2c/regressions/no-signed-ticket-is-given-twice-bc3e4e.yaml',
+    'kept-63c6cb2c/stored/signed.jsonl.gz',
+  ],
 ];
 
 /** One trace of each kind that can be replayed. */
@@ -54,12 +66,16 @@ export const TRACES = [
   'manual/getting-started/stored/shrunk.jsonl.gz',
   'manual/program-files/stored/shrunk.jsonl.gz',
   'manual/test-a-protocol/stored/shrunk.jsonl.gz',
+  'kept-63c6cb2c/stored/stale-read.jsonl.gz',
+  'kept-63c6cb2c/stored/tickets.jsonl.gz',
+  'kept-63c6cb2c/stored/signed.jsonl.gz',
 ];
 
 /** Folders of shards, each with the document of their merge. */
 export const SHARDS = [
   ['stored/shards', 'documents/merge.json'],
   ['manual/test-a-protocol/stored/shards', 'manual/test-a-protocol/stored/merge.json'],
+  ['kept-63c6cb2c/stored/shards', 'kept-63c6cb2c/stored/merge.json'],
 ] as const;
 
 /** Returns the fields of a merge's document that must not change. */
@@ -80,9 +96,10 @@ export const MEMBERS = [
   { version: 3, folder: 'stored/members/e56089d0', machine: 'streaming', keys: 14 },
   { version: 3, folder: 'stored/members/543b9a78', machine: 'streaming', keys: 14 },
   { version: 3, folder: 'stored/members/de7332eb', machine: 'streaming', keys: 14 },
+  { version: 3, folder: 'stored/members/63c6cb2c', machine: 'streaming', keys: 14 },
 ];
 
 /** Returns the folder in which the command that wrote a file ran. */
 export function projectOf(file: string): string {
-  return /^manual\/[^/]+/.exec(file)?.[0] ?? '.';
+  return /^(?:manual\/|kept-)[^/]+/.exec(file)?.[0] ?? '.';
 }
