@@ -77,6 +77,7 @@ const LONG_TESTS = {
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
   'known-bugs': ['dev/known-bugs/'],
+  'bugs-by-seeds': ['dev/known-bugs/by-seeds.'],
   'kept-tests': ['dev/known-bugs/kept-'],
   'correct-changes': ['dev/known-bugs/correct-'],
   outputs: ['dev/outputs/'],
@@ -158,7 +159,6 @@ export const GATE = [
     `node .ci/determinism.mjs ${OLDEST_NODE}`,
     105,
   ),
-  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
   {
     name: 'campaigns',
     covers: 'at least seeds 1..4 of each scenario, and seed 1 of the stress scenarios',
@@ -184,11 +184,14 @@ export const LONG = [
   },
   {
     name: 'known-bugs',
-    covers: 'each known bug is found within 200 seeds, and those of the default scenario within 60',
-    tasks: () =>
-      longTestFiles('known-bugs').map((file) =>
-        longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),
-      ),
+    covers: 'the stored scenario of each known bug fails with the bug, and passes without it',
+    tasks: () => [longTestTask('known bugs', longTestFiles('known-bugs'))],
+  },
+  {
+    name: 'bugs-by-seeds',
+    covers:
+      'for ten minutes: 200 seeds find each known bug, and 60 default seeds those of the default scenario',
+    tasks: () => [longTestTask('bugs by seeds', longTestFiles('bugs-by-seeds'))],
   },
   single(
     'centre',

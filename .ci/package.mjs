@@ -158,9 +158,17 @@ try {
   // Test a user-defined property on the built-in cluster: in a campaign, as a shrunk scenario, in a replay
   // and in a gate.
   const violated = /VIOLATED {2}no-controller-lists-its-leader-as-offline/;
-  const campaign = ['--system', './leader-online.ts', '--seeds', '1..1', '--shrink-for', '10s'];
-  run('npx', ['lockstep', ...campaign], environment, 1);
-  const failure = 'reports/out/leader-online-1';
+  const campaign = [
+    '--system',
+    './leader-online.ts',
+    '--until-failure',
+    '--jobs',
+    '1',
+    '--shrink-for',
+    '10s',
+  ];
+  const { stdout: found } = run('npx', ['lockstep', ...campaign], environment, 1);
+  const failure = /reports\/out\/leader-online-\d+/.exec(found)?.[0];
   for (const args of [
     ['--scenario', `${failure}/scenario.yaml`],
     ['replay', `${failure}/shrunk/trace.jsonl`],

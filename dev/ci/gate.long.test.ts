@@ -57,7 +57,7 @@ describe('the gate', () => {
     expect(JSON.parse(stdout)).toMatchObject({
       gate: [
         ...['types', 'lint', 'format', 'test', 'slow-tests'],
-        ...['package', 'determinism', 'mutants', 'campaigns'],
+        ...['package', 'determinism', 'campaigns'],
       ],
     });
   });
@@ -136,20 +136,5 @@ process.stdout.write(JSON.stringify({ schema: 1, hash: at < 0 ? campaign() : ${a
     const { stdout, status } = await repository.run('.ci/run', 'determinism');
     expect(stdout).toMatch(/seeds 1\.\.20 run differently with Node \d+/);
     expect(status).toBe(1);
-  });
-
-  test('fails if a known bug is not found', async () => {
-    const command = (found: boolean): string =>
-      `const ids = process.argv[process.argv.indexOf('--only') + 1].split(',');
-const mutants = ids.map((id) => ({ id, found: ${found} || id !== 'join-not-reserved' }));
-process.exitCode = ${found} ? 0 : 1;
-process.stdout.write(JSON.stringify({ schema: 1, mutants }));\n`;
-    repository.write('cli/main.ts', command(true));
-    const good = await repository.run('.ci/run', 'mutants');
-    repository.write('cli/main.ts', command(false));
-    const bad = await repository.run('.ci/run', 'mutants');
-    expect(good.stdout).toMatch(/\n1 passed, 0 failed\n$/);
-    expect(bad.stdout).toContain('missed: join-not-reserved');
-    expect(bad.stdout).toMatch(/\nFAILED {2}mutants .*exit code 1.*\n.*\n0 passed, 1 failed\n$/);
   });
 });

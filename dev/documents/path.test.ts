@@ -54,7 +54,7 @@ describe('the documented path from a seed to a message handler', () => {
       '--seed',
       '42',
       '--scenario',
-      'swarm',
+      'calm',
       '--duration',
       '5s',
     );

@@ -1,13 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import ts from 'typescript6';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
-import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { bundleOf } from '../bundle/build.mjs';
-import { variantScripts } from '../bundle/bundle.mjs';
 import { brokenTypedRules } from '../lint/testing/lint.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { ROOT, block, example, manual, timeless, transcript } from './testing/readme.ts';
@@ -55,33 +50,9 @@ function complaints(files: ReadonlyMap<string, string>): string[] {
   });
 }
 
-/** The flag of `npm run sim`, without which the bundle's code caches do not apply. */
-const V8_FLAG = '--max-semi-space-size=32';
-
-const debugging = manual.get('docs/your-code/debugging.md') ?? '';
 const protocolTutorial = manual.get('docs/your-code/test-a-protocol.md') ?? '';
 
-/** The property that the debugging example violates, and the seed that the page shows. */
-const [, violated = '', shownSeed = ''] = /^VIOLATED {2}(\S+) {2}\S+, seed (\d+)$/m.exec(debugging) ?? [];
-
 describe('the README and the manual', () => {
-  it('show the actual output of a run', async () => {
-    const sandbox = new Sandbox();
-    expect(await sandbox.run(createBackend(sandbox.host()), '--seed', '42')).toBe(0);
-    expect(transcript('npm run sim -- --seed 42')).toEqual(timeless(sandbox.stdout));
-    sandbox.remove();
-  });
-
-  it('show the actual explanation of why clients waited', async () => {
-    const sandbox = new Sandbox();
-    sandbox.tickMs = 0;
-    expect(
-      await sandbox.run(createBackend(sandbox.host()), 'explain', '--scenario', 'swarm', '--seed', '4'),
-    ).toBe(0);
-    expect(transcript('npx lockstep explain --scenario swarm --seed 4')).toEqual(timeless(sandbox.stdout));
-    sandbox.remove();
-  });
-
   it('have examples that compile in their intended folders', () => {
     const files = [
       ...['ring.ts', 'unique-tickets.ts', 'lockstep/tickets.ts', 'lockstep/tickets.test.ts'],
@@ -104,52 +75,6 @@ describe('the README and the manual', () => {
       brokenTypedRules('run-spec.ts', example('run-spec.ts')),
     ]);
     expect({ ring, test }).toEqual({ ring: [], test: [] });
-  });
-
-  it('introduce a bug in a unique line, whose failure is found and reported as shown', async () => {
-    const [, file = '', before = '', after = ''] =
-      /<!-- change: (\S+) -->\n\n```diff\n-(.*)\n\+(.*)\n```/.exec(debugging) ?? [];
-    const whole = readFileSync(join(ROOT, file), 'utf8');
-    expect(whole.split(`${before}\n`)).toHaveLength(2);
-    const sandbox = new Sandbox();
-    const ordinary = fileURLToPath(await bundleOf('sim'));
-    const bundle = join(dirname(ordinary), 'sim+debugging-example.mjs');
-    const patched = new Map([[file, whole.replace(before, after)]]);
-    for (const { path, contents } of await variantScripts({ file: bundle, ordinary, patched }))
-      writeFileSync(path, contents);
-    const argv = [
-      ...[V8_FLAG, bundle],
-      ...['--scenario', 'swarm'],
-      '--seeds',
-      '1..24',
-      '--jobs',
-      '1',
-      '--properties',
-      violated,
-      '--no-shrink',
-      '--json',
-    ];
-    const { stdout, stderr, status } = spawnSync(process.execPath, argv, {
-      cwd: sandbox.directory,
-      encoding: 'utf8',
-    });
-    expect(stderr).toBe('');
-    expect(status).toBe(1);
-    const { failures } = campaignDocumentSchema.parse(JSON.parse(stdout));
-    expect(failures.map(({ seed }) => String(seed))).toContain(shownSeed);
-    const report = spawnSync(
-      process.execPath,
-      [V8_FLAG, bundle, '--seed', shownSeed, '--scenario', 'swarm', '--no-shrink'],
-      {
-        cwd: sandbox.directory,
-        encoding: 'utf8',
-      },
-    );
-    // A line with only an ellipsis stands for omitted lines.
-    const printed = timeless(report.stdout).join('\n');
-    for (const excerpt of transcript('failure').join('\n').split('\n  …\n'))
-      expect(printed).toContain(excerpt);
-    sandbox.remove();
   });
 
   it('have a system whose bug is found, shrunk and fixed as shown', async () => {

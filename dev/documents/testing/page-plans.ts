@@ -1,4 +1,4 @@
-import { ROOT } from './readme.ts';
+import { ROOT, transcript } from './readme.ts';
 
 /** What following a page needs beyond its own blocks. */
 export interface PagePlan {
@@ -17,6 +17,9 @@ export interface PagePlan {
   /** The commands that need servers, Go, a whole service or complete shrinking, each with the test that runs them. */
   readonly elsewhere?: readonly (readonly [command: RegExp, test: string])[];
 }
+
+/** The seed whose report the guide to debugging shows. */
+const DEBUGGED_SEED = transcript('failure')[0]?.split(' ').at(-1);
 
 const PACKAGE = 'node_modules/lockstep';
 const CHECK_IN_PLACE = [/check --in-place/, 'extensions/check/in-place/check-in-place.slow.test.ts'] as const;
@@ -93,7 +96,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
   },
   'docs/your-code/debugging.md': {
     before: {
-      'swarm-21': ['npm run sim -- --scenario swarm --seed 21 --no-shrink # exit code 1'],
+      'out/swarm-': [`npm run sim -- --scenario swarm --seed ${DEBUGGED_SEED} --no-shrink # exit code 1`],
       'chaos-17': ['npx lockstep --seed 17 --trace'],
       'tickets.ts': ['npx lockstep init'],
     },

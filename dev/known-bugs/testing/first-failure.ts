@@ -1,6 +1,6 @@
-import { fileURLToPath } from 'node:url';
 import type { Scenario } from '../../../scenarios/input/file/scenario.ts';
-import { withBug } from '../../../scenarios/mutants/testing/with-bug.ts';
+import { openScenario } from '../../../scenarios/runs/generate/testing/open-scenario.ts';
+import type { PatchedCluster } from './stored-scenario.ts';
 import { violatedProperty } from './violated-property.ts';
 
 /** Where a known bug is searched for. */
@@ -9,30 +9,30 @@ export interface BugSearch {
   /** The search runs the seeds from 1 to this one. */
   readonly lastSeed: number;
   /** The ids of the properties whose violation counts. Default: all of the scenario's. */
-  readonly properties?: readonly string[];
+  readonly properties?: readonly string[] | undefined;
 }
 
-const ENTRY = {
-  contents: `export { violatedProperty } from './violated-property.ts';`,
-  resolveDir: fileURLToPath(new URL('.', import.meta.url)),
-};
+/** Opens the scenario that a known bug names: a built-in one, or a regression by its path. */
+export function scenarioNamed(name: string): Scenario {
+  return openScenario(name.replace(/^\.\/scenarios\/(.+)\.yaml$/, '$1'));
+}
 
 /**
- * Returns the first seed that finds a known bug, or null. Unlike the command `mutants`, it starts no process, and runs no
- * further seeds.
+ * Yields the seeds that find a known bug, each with the property that it violates. Unlike the command `mutants`, it
+ * starts no process, and runs no further seeds than its caller takes.
  *
- * @throws {Error} if that seed also fails without the bug, so that it proves nothing
+ * @throws {Error} if such a seed also fails without the bug, so that it proves nothing
  */
-export async function firstFailingSeed(bug: string, search: BugSearch): Promise<number | null> {
-  const { scenario, lastSeed, properties } = search;
-  const patched = (await withBug(bug, ENTRY)) as { readonly violatedProperty: typeof violatedProperty };
+export function* failingSeeds(
+  patched: PatchedCluster,
+  { scenario, lastSeed, properties }: BugSearch,
+): Generator<{ readonly seed: number; readonly property: string }, undefined> {
   for (let seed = 1; seed <= lastSeed; seed += 1) {
-    const violated = patched.violatedProperty(scenario, seed, properties);
+    const property = patched.violatedProperty(scenario, seed, properties);
     // `no-crash` is always checked, but its violation says nothing about the selected properties.
-    if (violated === null || properties?.includes(violated) === false) continue;
-    const anyway = violatedProperty(scenario, seed, [violated]);
+    if (property === null || properties?.includes(property) === false) continue;
+    const anyway = violatedProperty(scenario, seed, [property]);
     if (anyway !== null) throw new Error(`seed ${seed} of ${scenario.name} violates ${anyway} without a bug`);
-    return seed;
+    yield { seed, property };
   }
-  return null;
 }

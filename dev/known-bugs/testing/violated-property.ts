@@ -6,7 +6,7 @@ import { run } from '../../../sim/index.ts';
 /** Runs a seed, and returns the id of the property that it violates. `properties` replaces the scenario's selection. */
 export function violatedProperty(
   scenario: Scenario,
-  seed: number,
+  seed: number | string,
   properties?: readonly string[],
 ): string | null {
   return run(prepare(generateRun(scenario, seed), properties)).violation?.property ?? null;

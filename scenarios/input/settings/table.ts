@@ -328,7 +328,7 @@ export type SettingRow = (typeof TABLE)[number];
  */
 export const SETTINGS: readonly Setting[] = TABLE;
 
-/** The settings that may differ between nodes. Their order decides the values that a stored scenario draws for a node. */
+/** The settings that may differ between nodes. */
 export const NODE_SETTINGS: readonly Setting[] = SETTINGS.filter(({ perNode }) => perNode === true);
 
 /** Returns a tenth of the heartbeat timeout, or half of the lease if the lease would expire within that. */

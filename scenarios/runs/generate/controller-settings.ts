@@ -38,10 +38,7 @@ export function generateController(
   };
 }
 
-/**
- * Draws the stated ranges that share one stream. Stored files keep their plans, so the order is fixed, and no
- * setting is added here.
- */
+/** Draws the stated ranges that share one stream. */
 function drawFromSharedStream({ cluster }: Scenario, streams: Streams) {
   const { raft, controller, discovery, eviction } = cluster?.config ?? {};
   const { heartbeat, join } = controller ?? {};

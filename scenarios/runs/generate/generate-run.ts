@@ -51,9 +51,6 @@ const MIN_ATTEMPT: Micros = SECOND / 10;
 /**
  * Generates everything in a scenario that the seed decides. Each concern has its own random streams, so that,
  * for example, a different client rate does not move any fault.
- *
- * A stream's values depend on the seed, its name and the order of the draws from it. Draw a new value from a
- * stream with a new name, so that existing seeds keep their plans.
  */
 export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);

@@ -101,7 +101,7 @@ function mayBootstrapAgain({ controller, voters, spares }: FeatureContext): bool
   return controller.bootstrapExpect > 0 && controller.bootstrapExpect < voters.length + spares.length;
 }
 
-/** Stored scenarios keep their plans, so further outsiders belong to the feature `unfitNodes`. */
+/** The other outsiders belong to the feature `unfitNodes`. */
 const REQUESTED_OUTSIDERS = ['foreign', 'other-deployment', 'other-version'];
 
 function anyNode({ voters, spares }: FeatureContext, stream: Stream): NodeRef {

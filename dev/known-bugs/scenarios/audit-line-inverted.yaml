@@ -1,0 +1,13 @@
+name: audit-line-inverted
+summary: a known bug
+seed: 73
+system: controllers
+cluster: { nodes: 1 }
+network: { order: fifo }
+disk: { latency: 0s, groupCommit: true }
+workload: { clients: 0, rate: 0/s }
+duration: 4s
+recovery: 0s
+faults: []
+requests: []
+properties: [ log-lines-are-true ]

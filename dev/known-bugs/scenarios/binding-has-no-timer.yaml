@@ -1,0 +1,17 @@
+name: binding-has-no-timer
+summary: a known bug
+seed: 68
+system: controllers
+cluster: { nodes: 3, spares: 1, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 33, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 3, retry: { min: 952.955ms, max: 2.410111s } } } }
+network: { latency: 50ms..200ms, duplicate: 1.0696% }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 10, rate: 0/s, visits: 1/s, lists: 0.3/s, attemptTimeout: 3.191712s, backoff: 50ms..200ms, queue: 64 }
+discovery: { seeds: any, dns: 0..1, registries: 1, lies: 0%..70%, truth: 0s..8s }
+duration: 10.945456s
+recovery: 0s
+faults:
+  - { at: 8.666884s, start: ctrl4 }
+requests:
+  - { at: 3.82119s, client: client7, cas: { key: 0, expected: 7000001, value: 7000001 } }
+  - { at: 6.084568s, client: client3, put: { key: 0, value: 3000001 } }
+properties: [ timers-meet-deadlines ]

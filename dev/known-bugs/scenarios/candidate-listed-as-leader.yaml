@@ -1,0 +1,12 @@
+name: candidate-listed-as-leader
+summary: a known bug
+seed: 1
+system: controllers
+cluster: { nodes: 2 }
+disk: { latency: 0s, groupCommit: true }
+workload: { clients: 0, rate: 0/s }
+duration: 4s
+recovery: 0s
+faults: []
+requests: []
+properties: [ one-leader-per-term ]

@@ -1,0 +1,12 @@
+name: event-peers-lack-addresses
+summary: a known bug
+seed: 2
+system: controllers
+cluster: { nodes: 2, config: { discovery: { bootstrapExpect: 2 } } }
+disk: { latency: 0s, groupCommit: true }
+workload: { clients: 0, rate: 0/s }
+duration: 1s
+recovery: 0s
+faults: []
+requests: []
+properties: [ events-are-true ]
