@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -21,8 +22,20 @@ function tableAfter(heading: string): Map<string, Set<string>> {
   return rows;
 }
 
+/** A scenario with the effects that few seeds have. */
+const RARE_EFFECTS = `
+name: rare-effects
+summary: faults that wait for a message
+cluster: { nodes: 3 }
+faults:
+  - { at: 10s, isolate: '@leader', for: 5s, afterSend: { message: append } }
+  - { at: 30s, crash: '@leader', for: 5s, afterSend: { message: append } }
+  - { at: 50s, crash: '@learner' }
+`;
+
 const sandbox = new Sandbox();
-sandbox.remove();
+afterAll(() => sandbox.remove());
+writeFileSync(join(sandbox.directory, 'rare-effects.yaml'), RARE_EFFECTS);
 const bench = createBackend(sandbox.host());
 
 type TraceRecord = Record<string, unknown>;
@@ -43,6 +56,7 @@ async function recordsOfRuns(): Promise<{ events: TraceEvent[]; others: TraceRec
   // The selection of properties does not affect the events, so check only one, which is fastest.
   const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: ['no-crash'] };
   for (const [scenario, seed] of [
+    ['./rare-effects.yaml', 1],
     ['membership', 1],
     ['swarm', 2],
     ['swarm', 5],
@@ -118,6 +132,6 @@ describe('the documented trace format', () => {
       );
       expect(Object.keys(record).sort()).toEqual(fields.sort());
     }
-    expect(others).toHaveLength(8);
+    expect(others).toHaveLength(10);
   });
 });

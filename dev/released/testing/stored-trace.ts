@@ -1,15 +1,24 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { parse } from 'yaml';
+import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
+import { VOCABULARY } from '../../../scenarios/system/known-properties.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import type { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { unpacked } from './released-project.ts';
 import { projectOf } from './stored-files.ts';
 
+/** A fault or a request of a plan. */
+interface Item {
+  readonly at: number;
+  readonly node?: string;
+}
+
 interface Header {
   readonly scenario: string;
   readonly seed: number;
-  readonly plan: { readonly faults: readonly unknown[]; readonly requests: readonly unknown[] };
+  readonly plan: { readonly faults: readonly Item[]; readonly requests: readonly Item[] };
 }
 
 interface Footer {
@@ -33,13 +42,34 @@ function enterProjectOf({ directory }: Sandbox, trace: string): void {
   if (projectOf(trace) !== '.') cpSync(join(directory, projectOf(trace)), directory, { recursive: true });
 }
 
-/** Checks that a scenario file gives the plan of the trace that a release wrote with it. */
+/**
+ * Checks that a scenario file gives the plan of the trace that a release wrote with it. A file of the built-in cluster
+ * keeps only what it lists, so its other items may differ.
+ */
 export async function expectSamePlan(sandbox: Sandbox, file: string, trace: string): Promise<void> {
   const [{ seed, scenario, plan }] = linesOf(sandbox, trace) as [Header];
   const options = ['--seed', String(seed), '--trace', '--no-shrink', '--out', 'today'];
   await run(sandbox, '--scenario', `./${file}`, ...options);
   const [today] = linesOf(sandbox, `today/${scenario}-${seed}/trace.jsonl`) as [Header];
-  expect(today.plan).toEqual(plan);
+  const text = readFileSync(join(sandbox.directory, file), 'utf8');
+  const { system = 'raft' } = parse(text) as { readonly system?: string };
+  if (/^(?:raft|controllers|either)$/.test(system))
+    expect(listedIn(text, today.plan)).toEqual(listedIn(text, plan));
+  else expect(today.plan).toEqual(plan);
+}
+
+/** Returns the items of a plan that a file of the cluster lists. Unless it names an action's sender, the seed draws one. */
+function listedIn(text: string, plan: Header['plan']): readonly Item[] {
+  const parsed = parseScenario('stored.yaml', text, VOCABULARY);
+  if (!parsed.ok) expect.unreachable(JSON.stringify(parsed.problems));
+  const { faults = [], requests = [] } = parsed.scenario;
+  const times = new Set([...faults, ...requests].map(({ at }) => at));
+  const items = [...plan.faults, ...plan.requests].filter(({ at }) => times.has(at));
+  const drawn = new Set(
+    faults.flatMap((each) => ('operator' in each && each.by === undefined ? each.at : [])),
+  );
+  expect(items.length).toBeGreaterThanOrEqual(faults.length + requests.length);
+  return items.map((item) => (drawn.has(item.at) ? { ...item, node: 'drawn' } : item));
 }
 
 /** Checks that `replay` runs the plan of a trace to its recorded verdict. `isFixed`: the code that wrote it had a known bug. */

@@ -23,10 +23,20 @@ const faultsOf = (generated: GeneratedRun): readonly Fault[] =>
 
 describe('generating a run from a scenario', () => {
   it('sends clients through the balancer of a feature only if its checks can pass', () => {
-    const scenario = openScenario('chaos');
-    const stated = { ...scenario, balancer: { profile: 'fast' as const } };
-    expect(generateRun(scenario, 9101986).balancer).toMatchObject({ inter: 2 * SECOND });
-    expect(generateRun(stated, 9101986).balancer).toMatchObject({ inter: SECOND / 2 });
+    const scenario: Scenario = {
+      name: 'x',
+      summary: 'y',
+      system: 'controllers',
+      network: { latency: [200_000, 200_000] },
+      workload: { through: 'balancer' },
+      chaos: { features: { balancer: 1 } },
+    };
+    const intervalsOf = (file: Scenario) =>
+      new Set(MANY_SEEDS.map((seed) => generateRun(file, seed).balancer?.inter));
+
+    expect(intervalsOf({ ...scenario, network: { latency: [1000, 1000] } })).toContain(SECOND / 2);
+    expect(intervalsOf(scenario)).not.toContain(SECOND / 2);
+    expect(intervalsOf({ ...scenario, balancer: { profile: 'fast' } })).toEqual(new Set([SECOND / 2]));
   });
 
   it('gives the same run for the same seed', async () => {

@@ -96,12 +96,16 @@ describe('the property searches-in-order (S0.1, S0.2)', () => {
       [1000, 1000],
       [25 * SECOND, 25 * SECOND],
     ] as const) {
-      const { violation } = runSabotaged(check, (_, out) => ({
-        setTimer(timer, least, most) {
-          if (timer === DISCOVERY) out.setTimer(timer, min, max);
-          else out.setTimer(timer, least, most);
-        },
-      }));
+      const { violation } = runSabotaged(
+        check,
+        (_, out) => ({
+          setTimer(timer, least, most) {
+            if (timer === DISCOVERY) out.setTimer(timer, min, max);
+            else out.setTimer(timer, least, most);
+          },
+        }),
+        { seeds: 'none' },
+      );
       expect(violation?.property).toBe('searches-in-order');
     }
     const { violation } = runSabotaged(
