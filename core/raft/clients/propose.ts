@@ -78,10 +78,9 @@ function findRetriedProposal<M extends MachineTypes>(
 
 function entryFor<M extends MachineTypes>(request: ClientProposal<M>, term: Term): Entry<M> {
   if (request.kind === 'open-session') return { kind: 'open-session', term };
-  const { session, sequence, command, version, logsSuccess } = request;
+  const { session, sequence, command, version } = request;
   const plain = { kind: 'command', term, session, sequence, command } as const;
-  const versioned = version === undefined ? plain : { ...plain, version };
-  return logsSuccess === undefined ? versioned : { ...versioned, logsSuccess };
+  return version === undefined ? plain : { ...plain, version };
 }
 
 /**

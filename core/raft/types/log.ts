@@ -27,8 +27,6 @@ export type Entry<M extends MachineTypes> =
       readonly command: M['Command'];
       /** The version of the state machine for which the command is meant, if its request has stated one. */
       readonly version?: number;
-      /** Whether the leader's host logs the command's success before it responds, if its request has stated that. */
-      readonly logsSuccess?: boolean;
     }
   /** Opens a client session, whose id is this entry's index (dissertation, 6.3). */
   | { readonly kind: 'open-session'; readonly term: Term }

@@ -23,8 +23,6 @@ export type RaftRequest<M extends MachineTypes> =
       readonly command: M['Command'];
       /** The version of the state machine for which the command is meant. Raft only stores it with the command. */
       readonly version?: number;
-      /** Whether the leader's host logs the command's success before it responds. Raft only stores that too. */
-      readonly logsSuccess?: boolean;
     }
   /** A linearizable read. */
   | { readonly kind: 'read'; readonly tag: number; readonly query: M['Query'] }

@@ -1,8 +1,11 @@
-import type { OutcomeNotice } from '../machines/outcomes/peer-reports.ts';
+import type { Report, ReportRequest } from '../machines/outcomes/earlier-releases/reports.ts';
 
 /** A message about a node's disk, which nodes exchange beside those of their processes. Unknown kinds are ignored. */
 export type HealthNotice =
-  | OutcomeNotice
+  | ReportRequest
+  | Report
+  /** A follower tells its leader that it cannot apply a command. */
+  | { readonly kind: 'suspended' }
   /** The leader has proof that this incarnation of the receiver lacks entries that it has acknowledged. */
   | { readonly kind: 'lost-entries'; readonly incarnation: number }
   /** The leader's saves are slow. Each receiver whose own are fast responds with `fast-saves`. */

@@ -1,8 +1,16 @@
-import type { MachineTypes, PausingMachine, RaftState, SnapshotRequest } from '../../../core/raft/index.ts';
+import type {
+  Applied,
+  MachineTypes,
+  PausingMachine,
+  RaftState,
+  SnapshotRequest,
+} from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import type { Fetch } from './fetch-channel.ts';
 import type { Batched } from './batch-machine.ts';
-import type { OutcomeCheck } from './outcomes/outcome-check.ts';
+import type { BatchRunner } from './outcomes/batch.ts';
+import type { FailureRange } from './outcomes/earlier-releases/failure-range.ts';
+import type { Outcomes } from './outcomes/outcomes.ts';
 
 /**
  * Raft's InstallSnapshot request. In place of the state, it may carry a reference to data that the follower
@@ -14,7 +22,7 @@ export type SnapshotOffer<M extends MachineTypes> = SnapshotRequest<Batched<M>>;
  * Runs a user's state machine in a member. It stores the machine's state on disk and transfers it to other
  * members.
  */
-export interface MachineHost<M extends MachineTypes> {
+export interface MachineHost<M extends MachineTypes> extends BatchRunner {
   /** The state machine that Raft runs, which wraps the user's machine. */
   readonly machine: PausingMachine<Batched<M>>;
   /** The size of the applied log entries, in bytes, above which the log is compacted. */
@@ -39,10 +47,10 @@ export interface MachineHost<M extends MachineTypes> {
    * @throws {DamagedStateFile} if one has been deleted or replaced
    */
   checkFiles(): void;
-  /** Returns the key of the batch that follows a log index, at which the machine has this state. See `Failures`. */
-  keyAfter(index: number, state: unknown): number;
-  /** Returns the key of the oldest batch that a restart, a backup or a follower may still get from this member. */
-  oldestKey(): number;
+  /** Must be called whenever the member's whole state is durable. */
+  onDurable(): void;
+  /** Returns the failures in the batches that followers can fetch, from a position on. */
+  storedFailures(position: number): Promise<FailureRange>;
   /** Evaluates a query against the member's local state. */
   query(state: unknown, query: M['Query']): M['Answer'];
   /** Sends a snapshot offer to a follower on behalf of Raft. */
@@ -65,7 +73,9 @@ export interface MachineHost<M extends MachineTypes> {
 export interface HostPort<M extends MachineTypes> {
   raft(): RaftState<Batched<M>>;
   readonly fetch: Fetch;
-  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'differs' | 'failures' | 'compareUnconfirmed'>;
+  /** The member's `machineVersion`, or 0. */
+  readonly version: number;
+  outcomes(): Outcomes;
   send(to: NodeIndex, offer: SnapshotOffer<M>): void;
   isConnected(peer: NodeIndex): boolean;
   /** Queues a snapshot offer as an input for Raft. */
@@ -75,6 +85,8 @@ export interface HostPort<M extends MachineTypes> {
   /** Has Raft try again to apply the entry that the machine has postponed. */
   readonly resume: () => void;
   log(line: string): void;
+  /** Logs a text, and also emits it as a warning, because a member need not have a log. */
+  warn(text: string): void;
   halt(reason: string): void;
 }
 
@@ -93,6 +105,9 @@ export const HOLD_MS = 60_000;
  */
 export const MIXED_MACHINES =
   'one member has a plain machine and another a streaming one: all members of a cluster need the same kind';
+
+/** The result of `applyOrPause` in a host's machine. */
+export type AppliedBatch<M extends MachineTypes> = Applied<Batched<M>> | null;
 
 /** The method `apply` of a host's machine, for which Raft calls `applyOrPause` instead. */
 export function neverApplied(): never {

@@ -2,13 +2,17 @@ import { randomUUID } from 'node:crypto';
 import type { Machine, MachineTypes, PausingMachine } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
+import { checkPlain } from '../encoding/plain-copy.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import { CatchUp } from './catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES, PART_BYTES, neverApplied } from './machine-host.ts';
-import type { HostPort, MachineHost, SnapshotOffer } from './machine-host.ts';
+import type { AppliedBatch, HostPort, MachineHost, SnapshotOffer } from './machine-host.ts';
 import { outcomeOf } from './batch-machine.ts';
-import type { Batched } from './batch-machine.ts';
-import { BatchRun } from './outcomes/batch-run.ts';
+import type { Batched, Outcome } from './batch-machine.ts';
+import { FAILED_ELSEWHERE, appliedOutcome, runCommands } from './outcomes/batch.ts';
+import type { Batch, BatchRunner, NewBatch } from './outcomes/batch.ts';
+import { emptyRange } from './outcomes/earlier-releases/failure-range.ts';
+import type { FailureRange } from './outcomes/earlier-releases/failure-range.ts';
 import { isStoredStateRef } from './streaming/stored-state-ref.ts';
 
 /**
@@ -46,30 +50,21 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
    * state.
    */
   readonly logBytes = 96 * 1024 * 1024;
+  readonly isInPlace = false;
+  readonly isIntact = true;
   private readonly own: Machine<M>;
   private readonly port: HostPort<M>;
   private readonly catchUp: CatchUp<M>;
   private readonly outgoing = new Map<NodeIndex, Outgoing<M>>();
   private incoming: Transfer | null = null;
-  /** The batch that is being applied, with the state after the commands that have run. */
-  private current: {
-    readonly key: number;
-    readonly run: BatchRun<M['Command'], M['Result']>;
-    state: unknown;
-  } | null = null;
 
   constructor(machine: Machine<M>, port: HostPort<M>) {
     this.own = machine;
     this.machine = {
       initial: machine.initial,
       apply: neverApplied,
-      applyOrPause: (state, { command, term, version = 0, logsSuccess }, key) => {
-        const batch = this.current?.key === key ? this.current : this.begin(key, state, command);
-        if (!port.outcomes.settle({ key, term, version, logsSuccess }, batch.run)) return null;
-        this.current = null;
-        return { state: batch.state, result: batch.run.outcomes };
-      },
-      query: (state, queries) => queries.map((query) => outcomeOf(() => machine.query(state, query))),
+      applyOrPause: (state, entry, index) => port.outcomes().apply(state, entry, index) as AppliedBatch<M>,
+      query: (state, queries) => queries.map((query) => outcomeOf(() => this.query(state, query))),
     };
     this.port = port;
     this.catchUp = new CatchUp(port, (from, offer) => this.fetchPart(from, offer));
@@ -91,16 +86,33 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   /** The state file holds the whole state, so there are no other files. */
   checkFiles(): void {}
 
-  keyAfter(index: number): number {
-    return index + 1;
+  onDurable(): void {}
+
+  storedFailures(position: number): Promise<FailureRange> {
+    return Promise.resolve(emptyRange(position));
   }
 
-  oldestKey(): number {
-    return this.port.raft().durable.snapshot.index + 1;
+  /** A new command fails if its result or the state after it is not JSON. One from a log has its outcome already. */
+  run(state: unknown, batch: Batch, asNew?: NewBatch): ReturnType<BatchRunner['run']> {
+    const run = this.runChecking(asNew === undefined ? 'nothing' : 'results', state, batch, asNew);
+    if (asNew === undefined || run?.kind !== 'complete') return run;
+    // One check of the state is enough for a batch, unless it fails and the command must be found.
+    if ('value' in outcomeOf(() => checkPlain(run.state, state))) return run;
+    return this.runChecking('states', state, batch, asNew);
   }
+
+  /** A run changes no state, so there is nothing to confirm or to discard. */
+  confirm(): void {}
+
+  discard(): void {}
 
   query(state: unknown, query: M['Query']): M['Answer'] {
-    return this.own.query(state, query);
+    const answer = this.own.query(state, query);
+    const checked = outcomeOf(() => checkPlain(answer));
+    if ('value' in checked) return answer;
+    // What an earlier release has acknowledged stays readable, as far as it can be sent.
+    if ('error' in outcomeOf(() => checkPlain(state)) && toExactJson([answer]) !== '') return answer;
+    throw new TypeError(`the result of query() cannot be sent: ${checked.error}`);
   }
 
   offer(to: NodeIndex, offer: SnapshotOffer<M>): void {
@@ -116,8 +128,7 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   }
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
-    const { machine, index } = offer.snapshot;
-    this.port.outcomes.failures.skipTo(index + 1);
+    const { machine } = offer.snapshot;
     if (isStoredStateRef(machine)) this.port.halt(MIXED_MACHINES);
     else if (isPartsReference(machine)) this.catchUp.onOffer(from, offer);
     else this.port.receive(from, offer);
@@ -147,27 +158,28 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     await this.catchUp.stop();
   }
 
-  private begin(
-    key: number,
-    state: unknown,
-    commands: readonly M['Command'][],
-  ): NonNullable<typeof this.current> {
-    const run = new BatchRun(
-      commands,
-      (command) => {
-        const applied = this.own.apply(batch.state, command);
-        if (isStoredStateRef(applied.state) || isPartsReference(applied.state))
-          throw new TypeError('the state would consist of keys that Lockstep reserves');
-        batch.state = applied.state;
-        return { value: applied.result };
-      },
-      () => {
-        batch.state = state;
-      },
-    );
-    const batch = { key, run, state };
-    this.current = batch;
-    return batch;
+  private runChecking(
+    checked: 'nothing' | 'results' | 'states',
+    before: unknown,
+    batch: Batch,
+    asNew?: NewBatch,
+  ): ReturnType<BatchRunner['run']> {
+    let state = before;
+    const apply = (command: unknown, hasFailed: boolean): Outcome<unknown> => {
+      // A failed command is run only for its error message.
+      const { state: after, result } = this.own.apply(state, command);
+      if (hasFailed) throw new Error(FAILED_ELSEWHERE);
+      if (isStoredStateRef(after) || isPartsReference(after))
+        throw new TypeError('the state would consist of keys that Lockstep reserves');
+      if (checked === 'states') requireJson('state', after, state);
+      if (checked !== 'nothing') requireJson('result', result);
+      state = after;
+      return checked === 'nothing' ? appliedOutcome(() => checkPlain(result)) : { value: result };
+    };
+    const run = runCommands(batch, apply, asNew);
+    return run.kind === 'thrown'
+      ? run
+      : { kind: run.kind, outcomes: run.outcomes, failed: run.failed, state };
   }
 
   /**
@@ -202,6 +214,18 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
       this.incoming = null;
       return (fromExactJson(transfer.content.toString()) as { readonly state: unknown }).state;
     };
+  }
+}
+
+function requireJson(what: string, value: unknown, before?: unknown): void {
+  try {
+    checkPlain(value, before);
+  } catch (error) {
+    const why = (error as Error).message;
+    throw new TypeError(
+      `apply() has returned a ${what} that is not JSON, so the command has no effect: ${why}`,
+      { cause: error },
+    );
   }
 }
 

@@ -45,7 +45,7 @@ export interface BatchProgress {
 export type Execute<Item, Value> = (
   items: readonly Item[],
   progress: BatchProgress,
-) => Promise<readonly Outcome<Value>[] | RaftError>;
+) => Promise<readonly (Outcome<Value> | RaftError)[] | RaftError>;
 
 /**
  * Groups submitted items into batches, and executes one batch at a time. Items that arrive while a batch is
@@ -201,7 +201,10 @@ export class Batcher<Item, Value> {
     this.waiting.delete(each);
     this.bytes -= each.bytes;
     if (outcome instanceof RaftError) each.reject(outcome);
-    else if ('error' in outcome) each.reject(new RaftError('COMMAND_FAILED', outcome.error));
+    else if ('error' in outcome)
+      each.reject(
+        new RaftError(outcome.isApplied ? 'APPLIED_WITHOUT_RESULT' : 'COMMAND_FAILED', outcome.error),
+      );
     else each.resolve(outcome.value);
   }
 }

@@ -8,10 +8,8 @@ it("ignores a response that the leader sent to the member's previous process, be
     () =>
       new LeaderRequests<KeyValue>({
         self: 1,
-        version: 0,
         isSuspended: () => false,
         awaits: () => false,
-        giveUp: () => undefined,
         isStalled: () => false,
         leader: () => 2,
         request: () => -1,

@@ -20,18 +20,13 @@ export type ClientMessage<M extends MachineTypes> =
 /** The services of a member that {@link LeaderRequests} uses to reach the leader. */
 export interface RequestPort<M extends MachineTypes> {
   readonly self: NodeIndex;
-  /** The member's `machineVersion`, or 0. */
-  readonly version: number;
   /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
   isSuspended(): boolean;
   /** Returns whether the outcome of a command may depend on a voter. */
   awaits(voter: NodeIndex): boolean;
-  giveUp(voter: NodeIndex): void;
   /** Returns whether such a wait has lasted for several seconds. */
   isStalled(): boolean;
-  /** Returns whether the member, as the leader, logs the success of the commands that it appends now. */
-  logsSuccess(): boolean;
-  /** Calls `release` once it is known whether a result that has just been calculated is final. */
+  /** Calls `release` once it is known whether the result of a query that has just been evaluated is final. */
   whenFinal(release: (isFinal: boolean) => void): void;
   /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
@@ -88,7 +83,7 @@ export class LeaderRequests<M extends MachineTypes> {
     for (let attempt = 1; !progress.isOver(); attempt += 1) {
       const leader = this.port.leader();
       if (leader >= 0) progress.sent();
-      const response = leader < 0 ? undefined : await this.requestOnce(leader, this.stamped(body), timeout);
+      const response = leader < 0 ? undefined : await this.requestOnce(leader, body, timeout);
       if (response === null) {
         timeout = Math.min(2 * timeout, MAX_TIMEOUT_MS);
         continue;
@@ -110,7 +105,7 @@ export class LeaderRequests<M extends MachineTypes> {
       return;
     }
     const { id, body } = message;
-    this.serve(this.stamped(body), (response) => {
+    this.serve(body, (response) => {
       this.port.send(from, { kind: 'answer', id, response });
     });
   }
@@ -120,12 +115,6 @@ export class LeaderRequests<M extends MachineTypes> {
     for (const listener of [...this.listeners]) listener();
   }
 
-  /** Raises the version of a command to this member's. Its proposer and the leader both do that. */
-  private stamped(body: RaftRequest<M>): RaftRequest<M> {
-    const { version } = this.port;
-    return body.kind === 'command' && (body.version ?? 0) < version ? { ...body, version } : body;
-  }
-
   /** Submits a request to the local process, and returns its id, or -1 if it is refused at once. */
   private serve(body: LeaderRequest<M>, onResponse: (response: RaftResponse<M>) => void): number {
     const busy = { kind: 'refused', tag: body.tag, reason: 'BUSY', leader: null } as const;
@@ -133,14 +122,12 @@ export class LeaderRequests<M extends MachineTypes> {
       onResponse(busy);
       return -1;
     }
-    if (body.kind === 'change' && body.isForced === true) this.port.giveUp(body.change.id);
-    else if (body.kind === 'change' && this.losesVoter(body.change)) {
+    if (body.kind === 'change' && body.isForced !== true && this.losesVoter(body.change)) {
       onResponse(this.port.isStalled() ? { ...busy, reason: 'INVALID_CHANGE' } : busy);
       return -1;
     }
-    if (body.kind !== 'read' && body.kind !== 'command') return this.port.request(body, onResponse);
-    const own = body.kind === 'read' ? body : { ...body, logsSuccess: this.port.logsSuccess() };
-    return this.port.request(own, (response) => {
+    if (body.kind !== 'read') return this.port.request(body, onResponse);
+    return this.port.request(body, (response) => {
       if (response.kind === 'refused') onResponse(response);
       else this.port.whenFinal((isFinal) => onResponse(isFinal ? response : busy));
     });

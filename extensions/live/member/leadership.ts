@@ -42,22 +42,40 @@ export class Leadership {
     return !this.port.isSuspended() || this.port.now() - heardAt > electionTime(fixed.options);
   }
 
+  /** Returns the request for a transfer to one of some peers that can lead, or null if none can. */
+  transferAmong(peers: readonly NodeIndex[]): Transfer | null {
+    const target = this.bestOf(this.voters.filter((voter) => peers.includes(voter)));
+    return target === undefined ? null : { kind: 'transfer', tag: 0, target };
+  }
+
   /**
    * Returns the request for a transfer to a voter, or to any one. A suspended voter would ignore it, and leave the
    * cluster without a leader, so the request then names another voter, or is one that Raft refuses.
    */
   transferTo(wanted: NodeIndex | null): Transfer {
-    const { role, configuration, fixed } = this.port.raft();
-    const isSuspended = (peer: NodeIndex): boolean =>
-      performance.now() - (this.suspendedAt.get(peer) ?? -Infinity) < SUSPENDED_MS;
-    const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
-    const candidates = wanted === null ? voters : [wanted];
-    if (role.kind !== 'leader' || !candidates.some(isSuspended))
+    const { role, fixed } = this.port.raft();
+    const candidates = wanted === null ? this.voters : [wanted];
+    if (role.kind !== 'leader' || !candidates.some((peer) => this.isSuspended(peer)))
       return { kind: 'transfer', tag: 0, target: wanted };
-    const matchOf = (peer: NodeIndex): number => role.progress[peer]?.match ?? -1;
-    const [target = fixed.self] = candidates
-      .filter((peer) => !isSuspended(peer))
-      .toSorted((a, b) => matchOf(b) - matchOf(a));
-    return { kind: 'transfer', tag: 0, target };
+    return { kind: 'transfer', tag: 0, target: this.bestOf(candidates) ?? fixed.self };
+  }
+
+  private get voters(): readonly NodeIndex[] {
+    const { members } = this.port.raft().configuration;
+    return members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
+  }
+
+  private isSuspended(peer: NodeIndex): boolean {
+    return performance.now() - (this.suspendedAt.get(peer) ?? -Infinity) < SUSPENDED_MS;
+  }
+
+  /** Returns the candidate with the longest log among those that are not suspended. */
+  private bestOf(candidates: readonly NodeIndex[]): NodeIndex | undefined {
+    const { role } = this.port.raft();
+    const matchOf = (peer: NodeIndex): number =>
+      role.kind === 'leader' ? (role.progress[peer]?.match ?? -1) : -1;
+    return candidates
+      .filter((peer) => !this.isSuspended(peer))
+      .toSorted((a, b) => matchOf(b) - matchOf(a))[0];
   }
 }

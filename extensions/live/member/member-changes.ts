@@ -1,7 +1,7 @@
 import type { MachineTypes } from '../../../core/raft/index.ts';
-import { isStoredStateRef } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
+import { VERSION_WITH_OUTCOMES } from '../storage/state-format.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 import type { MemberDurable } from './member-types.ts';
 
@@ -27,6 +27,6 @@ export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDura
       if (bootstrap === undefined) throw new TypeError('an image lacks some of its parts');
       return { raft: applyRaftChange(before?.raft, raft), founding: bootstrap };
     },
-    versionOf: ({ raft }) => (isStoredStateRef(raft.snapshot.machine) ? 3 : 1),
+    version: VERSION_WITH_OUTCOMES,
   };
 }

@@ -4,8 +4,8 @@ import type { DiskHealth } from '../health/disk-health.ts';
 import type { Batched } from '../machines/batch-machine.ts';
 import type { FetchChannel, FetchMessage } from '../machines/fetch-channel.ts';
 import type { MachineHost } from '../machines/machine-host.ts';
-import type { Progress } from '../machines/outcomes/leader-progress.ts';
-import type { OutcomeCheck } from '../machines/outcomes/outcome-check.ts';
+import type { Progress } from '../machines/outcomes/earlier-releases/earlier-batches.ts';
+import type { Outcomes } from '../machines/outcomes/outcomes.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ProcessRuntime } from '../process/process-runtime.ts';
 import type { ClientMessage, LeaderRequests } from './leader-requests.ts';
@@ -25,7 +25,7 @@ export interface MemberParts<M extends MachineTypes> {
   readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
   readonly health: DiskHealth<Batched<M>>;
   readonly host: MachineHost<M>;
-  readonly outcomes: OutcomeCheck;
+  readonly outcomes: Outcomes;
   readonly fetches: FetchChannel;
   readonly requests: LeaderRequests<Batched<M>>;
 }
@@ -39,28 +39,26 @@ export class MemberMessages<M extends MachineTypes> {
     const { network, outcomes } = parts;
     this.parts = parts;
     this.appends = new PacedAppends({
-      send: (to, append) => network.send(to, { ...append, progress: outcomes.progress }),
+      send: (to, append) => network.send(to, { ...append, progress: outcomes.earlier.progress }),
       unsent: (to) => network.unsent(to),
     });
   }
 
   /** Sends a message of the member's process. */
   send(to: NodeIndex, message: MemberTypes<Batched<M>>['Message']): void {
-    const { network, host, outcomes } = this.parts;
+    const { network, host } = this.parts;
     if (message.kind === 'append') this.appends.send(to, message);
     else if (message.kind !== 'snapshot') network.send(to, message);
-    else if (!outcomes.differs) host.offer(to, message);
+    else host.offer(to, message);
   }
 
   receive(from: NodeIndex, message: Message<M>): void {
     const { runtime, health, host, outcomes, fetches, requests } = this.parts;
     if ((message.kind === 'append' || message.kind === 'snapshot') && !health.accepts(from, message)) return;
-    if (message.kind === 'append') outcomes.leader.onAppend(message.term, message.progress);
     if (message.kind === 'append-response') {
       this.appends.onResponse(from, message);
       health.onAppendResponse(from, message);
     }
-    if (message.kind === 'blank') outcomes.consultation.onBlank(message.node);
     if (message.kind === 'timeout-now' && outcomes.suspension !== null) return;
     // The sender retries, as after a loss in the network.
     if (message.kind === 'ask' && runtime.isFull) return;

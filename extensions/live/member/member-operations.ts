@@ -7,7 +7,7 @@ import { RaftError } from './raft-error.ts';
 const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as const;
 
 const AWAITED =
-  'it may have acknowledged a command for which the others throw. Start or replace it with the same version of the service. If no member has run another version, call remove with { force: true }, and the command fails';
+  'it may have acknowledged a command for which the others throw, while it led with Lockstep 0.5.0 or older. Start it again. If it is lost, or has run no other version of the service, call remove with { force: true }, and the command fails';
 
 /** The services of a member that one request of an operator uses. */
 export interface OperationPort<M extends MachineTypes> {

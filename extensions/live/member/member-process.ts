@@ -9,17 +9,28 @@ import type {
   BootstrapContext,
   BootstrapMessage,
 } from '../../../core/controller/bootstrap/index.ts';
-import { APPLY, compact, initialDurable, isLeader, raft, wasRemoved } from '../../../core/raft/index.ts';
+import {
+  APPLY,
+  NO_REQUESTER,
+  appendAsLeader,
+  compact,
+  initialDurable,
+  isLeader,
+  raft,
+  wasRemoved,
+} from '../../../core/raft/index.ts';
 import type {
+  Entry,
   Machine,
   MachineTypes,
   MembershipChange,
   RaftOptions,
   RaftProcess,
+  RaftState,
 } from '../../../core/raft/index.ts';
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../../sim/index.ts';
-import { appendOutcome } from '../machines/outcomes/outcome-entries.ts';
+import type { BatchRequest } from '../machines/outcomes/outcomes.ts';
 import { MemberPort } from './member-port.ts';
 import type { BlankMember, MemberState, MemberTypes, PeerContact } from './member-types.ts';
 import { withQuorumTimeout } from './quorum-grace.ts';
@@ -44,6 +55,12 @@ export interface Deployment {
   readonly mustJoin?: boolean;
 }
 
+/** Builds the entries of a leader that runs commands before it appends them. See `Outcomes`. */
+export interface EntrySource<M extends MachineTypes> {
+  decide(raft: RaftState<M>, request: BatchRequest): Entry<M> | 'busy' | null;
+  statements(raft: RaftState<M>): readonly Entry<M>[];
+}
+
 type Out<M extends MachineTypes> = Outbox<MemberTypes<M>>;
 
 /**
@@ -57,10 +74,12 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   private readonly raft: RaftProcess<M>;
   private readonly machine: Machine<M>;
   private readonly deployment: Deployment;
+  private readonly entries: EntrySource<M> | undefined;
   private readonly bootstrapTimer: number;
   private readonly presenceTimer: number;
 
-  constructor(options: RaftOptions, machine: Machine<M>, deployment: Deployment) {
+  constructor(options: RaftOptions, machine: Machine<M>, deployment: Deployment, entries?: EntrySource<M>) {
+    this.entries = entries;
     this.raft = raft(options, machine);
     this.machine = machine;
     this.deployment = deployment;
@@ -108,9 +127,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       const { id, body } = input;
       if (body.kind === 'contact') return withContact(state, body);
       if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
-      if (body.kind === 'resume')
-        return withRaft(state, this.raft.step(state.raft, { kind: 'timer', timer: APPLY }, now, port));
-      if (body.kind === 'log-outcome') return withRaft(state, appendOutcome(state.raft, body, now, port));
+      if (body.kind === 'resume') return withRaft(state, this.resume(state.raft, now, port));
+      if (body.kind === 'command') return withRaft(state, this.propose(state.raft, id, body, now, port));
       if (body.kind === 'quorum-timeout') return withRaft(state, withQuorumTimeout(state.raft, body.timeout));
       return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
     }
@@ -122,6 +140,29 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       return this.applyBootstrap({ ...state, bootstrap }, port, now);
     }
     return withRaft(state, this.raft.step(state.raft, { kind: 'receive', from, message }, now, port));
+  }
+
+  private propose(
+    raft: RaftState<M>,
+    id: number,
+    body: BatchRequest,
+    now: Micros,
+    port: MemberPort<M>,
+  ): RaftState<M> {
+    const entry = this.entries?.decide(raft, body) ?? null;
+    const { tag } = body;
+    if (entry === null || raft.role.kind !== 'leader')
+      return this.raft.step(raft, { kind: 'request', id, body }, now, port);
+    if (entry !== 'busy') return appendAsLeader(raft, raft.role, entry, { request: id, tag }, now, port);
+    port.respond(id, { kind: 'refused', tag, reason: 'BUSY', leader: null });
+    return raft;
+  }
+
+  private resume(before: RaftState<M>, now: Micros, port: MemberPort<M>): RaftState<M> {
+    let raft = this.raft.step(before, { kind: 'timer', timer: APPLY }, now, port);
+    for (const entry of this.entries?.statements(raft) ?? [])
+      if (raft.role.kind === 'leader') raft = appendAsLeader(raft, raft.role, entry, NO_REQUESTER, now, port);
+    return raft;
   }
 
   /**

@@ -16,7 +16,6 @@ import type {
 } from '../../../core/raft/index.ts';
 
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
-import type { OutcomeRequest } from '../machines/outcomes/outcome-entries.ts';
 
 /**
  * The state, message, request, response and note types of a member process, which combines Raft with cluster
@@ -26,7 +25,7 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
   readonly Message: RaftMessage<M> | BootstrapMessage | BlankMember;
-  readonly Request: RaftRequest<M> | Compaction | Resumption | OutcomeRequest | QuorumTimeout | PeerContact;
+  readonly Request: RaftRequest<M> | Compaction | Resumption | QuorumTimeout | PeerContact;
   readonly Response: RaftResponse<M>;
   readonly Note: RaftNote | BootstrapNote;
 }

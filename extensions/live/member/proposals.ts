@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../../core/raft/index.ts';
+import type { NodeIndex } from '../../../sim/index.ts';
 import type { Execute, BatchProgress } from './batcher.ts';
-import type { Batched } from '../machines/batch-machine.ts';
+import type { Batched, Outcome } from '../machines/batch-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 type RequestLeader<M extends MachineTypes> = (
@@ -9,16 +10,28 @@ type RequestLeader<M extends MachineTypes> = (
   progress: BatchProgress,
 ) => Promise<RaftResponse<Batched<M>> | null>;
 
+/** The member that proposes commands. */
+export interface Proposer {
+  readonly self: NodeIndex;
+  /** Its `machineVersion`, or 0. */
+  readonly version: number;
+}
+
 /**
  * Returns an executor for batches of commands. It uses a Raft client session, so each batch is applied once
  * however often it is retried.
  */
 export function proposalExecutor<M extends MachineTypes>(
   requestLeader: RequestLeader<M>,
+  { self, version: ownVersion }: Proposer,
 ): Execute<M['Command'], M['Result']> {
   let session = 0;
   let sequence = 0;
-  return async (command, progress) => {
+  async function propose(
+    command: readonly M['Command'][],
+    version: number,
+    progress: BatchProgress,
+  ): Promise<readonly Outcome<M['Result']>[] | RaftError> {
     for (;;) {
       if (session === 0) {
         const opened = await requestLeader({ kind: 'open-session', tag: 0 }, { ...progress, sent() {} });
@@ -28,7 +41,8 @@ export function proposalExecutor<M extends MachineTypes>(
         sequence = Math.floor(Math.random() * 2 ** 29);
       }
       sequence += 1;
-      const response = await requestLeader({ kind: 'command', tag: 0, session, sequence, command }, progress);
+      const request = { kind: 'command', tag: 0, session, sequence, command, version } as const;
+      const response = await requestLeader(request, progress);
       if (response === null) return unknownOutcomeError();
       if (response.kind === 'result') return response.result ?? unknownOutcomeError();
       // An expired session is reopened. The cluster evicts the least recently used session when there are too
@@ -36,6 +50,15 @@ export function proposalExecutor<M extends MachineTypes>(
       if (response.kind !== 'refused' || response.reason !== 'SESSION_EXPIRED') return unknownOutcomeError();
       session = 0;
     }
+  }
+  return async (commands, progress) => {
+    const first = await propose(commands, ownVersion, progress);
+    if (first instanceof RaftError || first.length === commands.length) return first;
+    // A leader with an older service has stopped at a command. If this member cannot take over, that one decides.
+    await requestLeader({ kind: 'transfer', tag: 0, target: self }, progress);
+    const others = commands.slice(first.length);
+    const second = await propose(others, 0, progress);
+    return [...first, ...(second instanceof RaftError ? others.map(() => second) : second)];
   };
 }
 

@@ -275,7 +275,7 @@ it('a backup never overwrites a file, and a restore accepts only a complete back
     ['none', /ENOENT/],
   ] as const)
     await expect(restoreMember(settings, local.path(file), yes)).rejects.toMatchObject(saying(reason));
-  expect(await readdir(local.path('a'))).toEqual(['clock', 'failed-commands', 'member.state']);
+  expect(await readdir(local.path('a'))).toEqual(['clock', 'member.state']);
 
   await writeFile(local.path('a/member.state'), 'damaged');
   const restored = await restoreMember(settings, local.path('backup'), yes);

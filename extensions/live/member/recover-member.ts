@@ -6,6 +6,7 @@ import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
 import type { ConfirmRecovery, Recovered, RecoveryOptions } from '../recovery/recovery-plan.ts';
 import { startFailure } from './check-settings.ts';
+import { MEMBER_DEFAULTS } from './member-defaults.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable } from './member-types.ts';
 import type { MemberSettings } from './raft-member.ts';
@@ -60,7 +61,7 @@ async function recover(
       {
         identity,
         folder: resolve(folder),
-        kind: memberState(),
+        kind: memberState(MEMBER_DEFAULTS),
         nameOf: (node) => Object.keys(members).find((name) => nodeNumber(name) === node) ?? `node ${node}`,
         imageOf(raft) {
           const initialMember = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };

@@ -9,6 +9,7 @@ import {
   readExecutor,
   unknownOutcomeError,
 } from './proposals.ts';
+import type { Proposer } from './proposals.ts';
 import type { RaftError } from './raft-error.ts';
 
 /** The queues in which the requests of a member's program wait until the leader has answered them. */
@@ -18,9 +19,9 @@ export class RequestQueues<M extends MachineTypes> {
   private readonly readIndexes: Batcher<null, number>;
 
   /** `timeout` is how long a request may wait, in milliseconds. */
-  constructor(leader: LeaderRequests<Batched<M>>, timeout: number) {
+  constructor(leader: LeaderRequests<Batched<M>>, timeout: number, proposer: Proposer) {
     const request: LeaderRequests<Batched<M>>['request'] = (body, progress) => leader.request(body, progress);
-    this.commands = new Batcher(proposalExecutor<M>(request), timeout, commandFailure);
+    this.commands = new Batcher(proposalExecutor<M>(request, proposer), timeout, commandFailure);
     this.queries = new Batcher(readExecutor<M>(request), timeout, noLeaderError);
     this.readIndexes = new Batcher(readIndexExecutor<M>(request), timeout, noLeaderError);
   }

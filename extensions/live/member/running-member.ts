@@ -11,7 +11,8 @@ import { IdentityWatcher } from '../identity/identity-watcher.ts';
 import { FetchChannel } from '../machines/fetch-channel.ts';
 import type { HostPort, MachineHost } from '../machines/machine-host.ts';
 import type { Batched } from '../machines/batch-machine.ts';
-import { OutcomeCheck } from '../machines/outcomes/outcome-check.ts';
+import { Outcomes } from '../machines/outcomes/outcomes.ts';
+import type { OutcomePort } from '../machines/outcomes/outcome-port.ts';
 import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
@@ -36,6 +37,7 @@ import { MemberNames } from './member-names.ts';
 import { changeMember, transferLeadership } from './member-operations.ts';
 import type { OperationPort } from './member-operations.ts';
 import { MemberProcess, waitsFor } from './member-process.ts';
+import type { EntrySource } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { promotionWarning } from './promotion-warning.ts';
@@ -65,7 +67,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly admission: Admission;
   private readonly messages: MemberMessages<M>;
   private readonly host: MachineHost<M>;
-  private readonly outcomes: OutcomeCheck;
+  private readonly outcomes: Outcomes;
   private readonly leadership = new Leadership({
     raft: () => this.raft,
     now: () => this.folder?.clock.now() ?? 0,
@@ -142,7 +144,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       message: (from, message) => this.messages.receive(from, message as Message<M>),
       notice: (from, notice) => {
         if (notice.kind === 'suspended') this.leadership.onSuspended(from);
-        this.outcomes.onNotice(from, notice);
+        if (notice.kind === 'get-failures' || notice.kind === 'failures')
+          this.outcomes.earlier.onNotice(from, notice);
         this.health.onNotice(from, notice);
       },
       log: (line) => log(line),
@@ -164,22 +167,22 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       (from, request) => this.host.serve(from, request),
     );
     const { machine, machineVersion: version = 0 } = settings;
-    this.outcomes = new OutcomeCheck({
-      version,
-      raft: () => this.raft,
-      keyAfter: (index, state) => this.host.keyAfter(index, state),
-      oldestKey: () => this.host.oldestKey(),
-      network: this.network,
-      nameOf: (node) => this.names.of(node),
-      submit: (request) => this.runtime.submit(request),
-      handOver: (target) => this.runtime.submit(this.leadership.transferTo(target)),
-      log,
-    });
     const port = this.hostPort(log);
     this.host =
       'initial' in machine
         ? new PlainHost(machine, port)
         : new StreamingHost(machine, port as HostPort<M & StreamingMachineTypes>);
+    const outcomePort: OutcomePort = {
+      ...port,
+      network: this.network,
+      nameOf: (node) => this.names.of(node),
+      storedFailures: (position) => this.host.storedFailures(position),
+      handOver: () => {
+        const transfer = this.leadership.transferAmong(this.network.heard());
+        if (transfer !== null) this.runtime.submit(transfer);
+      },
+    };
+    this.outcomes = new Outcomes(outcomePort, this.host);
     this.certificates = new IdentityWatcher(settings.identity, identity, {
       onRenewed: (renewed, isTrustReduced) => this.network.renew(renewed, isTrustReduced),
       log: (_level, line) => log(line),
@@ -192,7 +195,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       connected: () => this.network.peers().map(({ id }) => id),
       log,
     });
-    this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
+    const entries = {
+      decide: (raft, request) => this.outcomes.decide(raft, request),
+      statements: (raft) => this.outcomes.earlier.statements(raft),
+    } satisfies EntrySource<MachineTypes> as EntrySource<Batched<M>>;
+    this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment, entries), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: (image) => this.save(image),
       send: (to, message) => this.messages.send(to, message),
@@ -202,12 +209,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     this.requests = new LeaderRequests({
       self: nodeNumber(this.name),
-      version,
       isSuspended: () => this.outcomes.suspension !== null,
-      awaits: (voter) => this.outcomes.awaits(voter),
-      giveUp: (voter) => this.outcomes.consultation.giveUp(voter),
-      isStalled: () => this.outcomes.stall !== null,
-      logsSuccess: () => this.end !== null || this.outcomes.expectsFailures,
+      awaits: (voter) => this.outcomes.earlier.awaits(voter),
+      isStalled: () => this.outcomes.earlier.stall !== null,
       whenFinal: (release) => this.outcomes.whenFinal(release),
       leader: () => this.runtime.state?.raft.leader ?? -1,
       request: (body, onResponse) =>
@@ -218,7 +222,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       forget: (request) => this.runtime.forget(request),
       send: (to, message) => this.network.send(to, message),
     });
-    this.queues = new RequestQueues(this.requests, timeout);
+    this.queues = new RequestQueues(this.requests, timeout, { self: nodeNumber(this.name), version });
     const { network, runtime, health, host, outcomes, fetches, requests } = this;
     this.messages = new MemberMessages({ network, runtime, health, host, outcomes, fetches, requests });
   }
@@ -235,7 +239,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return {
       ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
       ...this.counts,
-      suspension: this.outcomes.suspension ?? this.outcomes.stall,
+      suspension: this.outcomes.suspension ?? this.outcomes.earlier.stall,
       release: RELEASE,
     };
   }
@@ -264,6 +268,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.runtime.observe((state) => {
       if (state === null) return;
       this.outcomes.onDurable(state.raft);
+      this.host.onDurable();
       this.admission.onState(state.raft);
       const base = limit.exceeded(state.raft);
       if (base !== null) this.runtime.submit({ kind: 'compact', base });
@@ -279,13 +284,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private async openFolder(): Promise<StateFolder<MemberDurable<Batched<M>>>> {
     const path = resolve(this.settings.folder);
-    const folder = await StateFolder.open(path, this.identity.uri, memberState<Batched<M>>(), (line) =>
-      this.settings.log?.(line),
+    const folder = await StateFolder.open(
+      path,
+      this.identity.uri,
+      memberState<Batched<M>>(this.checked.options),
+      (line) => this.settings.log?.(line),
     );
     const { image } = folder.state;
     try {
       await this.admission.open(folder, image?.raft);
-      await this.outcomes.failures.open(folder.path, image?.raft.incarnation);
       await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
       await folder.close();
@@ -296,7 +303,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private async save(image: MemberDurable<Batched<M>>): Promise<void> {
     this.saving = this.host.save(image.raft.snapshot.machine, async () => {
-      await this.outcomes.beforeSave(image.raft);
       await this.folder?.save(image);
     });
     const seconds = await this.health.timeSave(() => this.saving);
@@ -312,13 +318,19 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return {
       raft: () => this.raft,
       fetch: this.fetches.fetch,
-      outcomes: this.outcomes,
+      version: this.settings.machineVersion ?? 0,
+      outcomes: () => this.outcomes,
       send: (to, offer) => this.network.send(to, { ...offer, landmarks: this.admission.landmarks.all }),
       isConnected: (peer) => this.network.isConnected(peer),
       receive: (from, offer) => this.runtime.receive(from, offer),
       isIdle: () => this.runtime.isIdle,
       resume: () => this.runtime.submit({ kind: 'resume' }),
       log,
+      warn: (text) => {
+        const line = `${text} (docs/real-machines/raft.md)`;
+        log(line);
+        process.emitWarning(`startMember: ${line}`);
+      },
       halt: (reason) => this.runtime.halt(reason),
     };
   }
@@ -390,11 +402,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const index = await this.queues.readIndex();
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
-    if (this.outcomes.differs)
-      throw new RaftError('COMMAND_FAILED', `take the backup on another member: ${this.outcomes.suspension}`);
     const generation = this.folder?.generation ?? null;
-    const failures = this.outcomes.failuresIn(state.raft);
-    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds(), failures);
+    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds());
     await writeBackup(file, this.host.backup(head, state.raft.durable.snapshot.machine), () => this.end);
   }
 
@@ -417,12 +426,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async handOver(): Promise<void> {
     const raft = this.runtime.state?.raft;
     if (raft === undefined || !isLeader(raft)) return;
-    // If one of these commands throws, the next leader would have to wait for this member's return.
-    const last = raft.durable.log.baseIndex + raft.durable.log.length;
-    await this.runtime.when(
-      (now) => !isLeader(now.raft) || now.raft.replica.applied >= last,
-      HANDOVER_MS / 3,
-    );
     await new Promise((resolveResponse) => {
       this.runtime.request(this.leadership.transferTo(null), resolveResponse);
     });
@@ -439,12 +442,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.fetches.abandon();
     this.certificates.stop();
     this.bootstrapLog.stop();
+    this.outcomes.close();
     this.queues.close();
     await this.admission.marked;
     await this.network.close();
     await this.saving.catch(() => undefined);
     await this.host.close();
-    await this.outcomes.close();
     await this.folder?.close();
   }
 

@@ -26,8 +26,8 @@ export interface Hello {
 /** The fields of a greeting that a frame repeats if one of them has changed. */
 type GreetingChange = Omit<Greeting, 'generation'>;
 
-/** Release 0.4.0 sends snapshots in parts, and forwards requests, only to a peer whose hello has these fields. */
-const CAPABILITIES = { fetches: true, servesForwarded: true };
+/** The releases whose peer protocol this one does not speak. */
+const OUTDATED = /^0\.[0-4]\./;
 
 /**
  * The content of one frame on a peer connection. An empty frame is a keep-alive. A release ignores the fields that
@@ -174,7 +174,7 @@ export class PeerLink {
       if (this.hasTimedOut) this.close(null);
       else this.greetAgain();
     }, REVIEW_MS);
-    this.write({ hello: { protocol: PROTOCOL, ...CAPABILITIES, ...own, ...greeting } });
+    this.write({ hello: { protocol: PROTOCOL, ...own, ...greeting } });
     this.pulse.start();
   }
 
@@ -312,9 +312,9 @@ function greetingChangeIn({ isBlank, cluster, standing }: GreetingChange): Greet
 function protocolMismatch(hello: NonNullable<Frame['hello']>): string | null {
   if (hello.protocol !== PROTOCOL)
     return `it speaks version ${hello.protocol} of the protocol, not ${PROTOCOL}`;
-  return Object.hasOwn(hello, 'standing')
+  return Object.hasOwn(hello, 'standing') && !OUTDATED.test(hello.release)
     ? null
-    : 'it runs a release of Lockstep older than 0.4.0: upgrade all members to 0.4.0 first, and then to this release';
+    : 'it runs a release of Lockstep older than 0.5.0: upgrade all members to 0.5.0 first, and then to this release';
 }
 
 /** Returns a caller's identity if it may be a peer of `own`, or else the reason for rejecting it as a string. */

@@ -45,9 +45,9 @@ it('a member that has joined since it connected keeps its place against a copy o
   expect(own.messages).toEqual([]);
 });
 
-it('a peer of a release before 0.4.0 is refused, with the advice to upgrade through that one', async () => {
+it('a peer of a release before 0.5.0 is refused, with the advice to upgrade through that one', async () => {
   const [own, outdated] = [await listening('ctrl1'), await listening('ctrl2', { isOutdated: true })];
   outdated.network.reach(own.address);
-  await soon(() => expect(own.lines.join()).toContain('upgrade all members to 0.4.0 first'));
+  await soon(() => expect(own.lines.join()).toContain('upgrade all members to 0.5.0 first'));
   expect(own.connected).toEqual([]);
 });

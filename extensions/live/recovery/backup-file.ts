@@ -1,7 +1,7 @@
 import type { Durable, MachineTypes, RaftState } from '../../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
-import type { Failures } from '../machines/outcomes/failure-record.ts';
+import type { FailureRange } from '../machines/outcomes/earlier-releases/failure-range.ts';
 import { restoreCopy, verifyBackupRecords } from '../machines/streaming/copy-backup.ts';
 import { isStoredStateRef, newId } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
@@ -12,10 +12,10 @@ import { storedRecords } from '../storage/stored-records.ts';
 import type { Generation } from './generation.ts';
 
 /**
- * The latest version of the backup format. It is written only for streaming machines; all other backups have
- * version 1.
+ * The latest version of the backup format, which members write. It stores each command's outcome with it. Version 2 has
+ * added streaming machines, and controllers write version 1.
  */
-const VERSION = 2;
+const VERSION = 3;
 
 /**
  * The first record of a backup file, which identifies it. The second record holds the snapshot and the
@@ -32,13 +32,15 @@ interface FileHeader {
   readonly generation: Generation | null;
   /** The id of the cluster is one of these. Releases up to 0.3.0 omit it. */
   readonly clusterIds?: readonly number[];
-  /** Which of its commands have thrown. Controllers and releases up to 0.3.0 omit it. */
-  readonly failures?: Failures;
+  /** Which of its commands have thrown. Only members of releases 0.4.0 and 0.5.0 write it. */
+  readonly failures?: FailureRange;
 }
 
 /** The contents of a backup file. */
 export interface Backup<M extends MachineTypes> extends FileHeader {
   readonly raft: Durable<M>;
+  /** Whether it is a member's backup in an older format, which must be migrated. */
+  readonly isOutdated: boolean;
   /** Writes the streaming machine's files that `raft` refers to, if any, into a node's data directory. */
   readonly restoreFiles: (folder: string) => Promise<void>;
 }
@@ -51,17 +53,15 @@ export function backupOf<M extends MachineTypes>(
   { role, uri: owner }: PeerIdentity,
   generation: Generation | null,
   clusterIds: readonly number[],
-  failures?: Failures,
 ): Buffer {
   const header: FileHeader = {
     format: 'lockstep-backup',
-    version: isStoredStateRef(durable.snapshot.machine) ? VERSION : 1,
+    version: role === 'member' ? VERSION : 1,
     role,
     owner,
     at: Date.now(),
     generation,
     clusterIds,
-    ...(failures && { failures }),
   };
   const committed = { ...durable, log: { ...durable.log, length: commit - durable.log.baseIndex } };
   return Buffer.concat([header, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));
@@ -94,7 +94,9 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   if (image === undefined) throw incomplete(path);
   const raft = applyRaftChange<M>(undefined, fromExactJson(image) as RaftChange);
   const { machine } = raft.snapshot;
-  if (!isStoredStateRef(machine)) return { ...header, raft, restoreFiles: () => Promise.resolve() };
+  const isOutdated = role === 'member' && header.version < VERSION;
+  if (!isStoredStateRef(machine))
+    return { ...header, isOutdated, raft, restoreFiles: () => Promise.resolve() };
   await verifyBackupRecords(path).catch((error: unknown) => {
     throw error instanceof DamagedStateFile ? incomplete(path) : error;
   });
@@ -103,6 +105,7 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   const copy = newId();
   return {
     ...header,
+    isOutdated,
     raft: { ...raft, snapshot: { ...raft.snapshot, machine: { ...machine, copy } } },
     async restoreFiles(folder) {
       const records = storedRecords(path);

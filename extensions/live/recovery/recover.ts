@@ -7,9 +7,10 @@ import type { NodeIndex } from '../../../sim/index.ts';
 import { clusterText, storedClusterIds } from '../admission/cluster-identity.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
-import { FailureFile } from '../machines/outcomes/failure-file.ts';
-import type { Failures } from '../machines/outcomes/failure-record.ts';
+import { readFailures, withOutcomes } from '../machines/outcomes/earlier-releases/migrate.ts';
+import type { StoredFailures } from '../machines/outcomes/earlier-releases/migrate.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
+import { MEMBER_DEFAULTS } from '../member/member-defaults.ts';
 import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/lock/folder-lock.ts';
 import { hasLostEntries } from '../storage/lost-entries.ts';
@@ -42,8 +43,8 @@ interface Source<M extends MachineTypes> {
   readonly raft: Durable<M>;
   /** The cluster of the backup, if there is one. */
   readonly predecessors?: Predecessors;
-  /** Which of the commands in `raft` have thrown. They have the same outcome when the new cluster replays them. */
-  readonly failures: Failures | undefined;
+  /** Present if an earlier release has written the data, with the outcomes that it has stored beside the commands. */
+  readonly outdated: { readonly failures: StoredFailures | undefined } | null;
   readonly name: string;
   /** Sentences for the operator that describe which data may be lost. */
   readonly losses: readonly string[];
@@ -93,16 +94,14 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
       { ids: [...own.ids, ...ids], named, generations: [...own.generations, successor, ...generations] },
       { id: alone.incarnation, by: identity.id, now: Date.now() },
     );
-    const image = node.imageOf(alone, generation);
     const kept = keptName(format.path, generation.at);
     if (content !== null) await writeNewFile(kept, content);
     await preserveMachineFiles(folder, generation.at);
     await source.restoreFiles?.(folder);
-    if (source.failures !== undefined) {
-      const { from, to, batches } = source.failures;
-      await new FailureFile(folder).write({ incarnation: alone.incarnation, from, to, batches });
-    }
-    await StateFile.replace(format, image, generation);
+    const { outdated } = source;
+    const raft =
+      outdated === null ? alone : await withOutcomes(folder, alone, outdated.failures, MEMBER_DEFAULTS);
+    await StateFile.replace(format, node.imageOf(raft, generation), generation);
     return { ...plan, kept: content === null ? null : kept, cluster: clusterText([alone.incarnation]) };
   } finally {
     await lock.release();
@@ -150,12 +149,19 @@ async function ownSource<M extends MachineTypes>(
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
   const name = `its own state, last changed at ${mtime.toISOString()}`;
-  const failures = await new FailureFile(dirname(path)).read(raft.incarnation);
+  if (!found.isOutdated) return { raft, outdated: null, name, losses };
+  const failures = await readFailures(dirname(path), raft).catch((error: unknown) => {
+    if (!(error instanceof DamagedStateFile)) throw error;
+    losses.push(
+      `${error.message}: a command that has failed can take effect, unless you start the same version of the service.`,
+    );
+    return undefined;
+  });
   if (failures?.differsAt !== undefined)
     losses.push(
       'Its state may have the effect of a command that has failed: recover another member if you can.',
     );
-  return { raft, failures, name, losses };
+  return { raft, outdated: { failures }, name, losses };
 }
 
 async function backupSource<M extends MachineTypes>(
@@ -172,7 +178,14 @@ async function backupSource<M extends MachineTypes>(
       `This member has a state of its own, up to entry ${lastIndexOf(found.image.raft)}. A recovery would use that instead.`,
     );
   const name = `the backup that ${owner} made at ${new Date(at).toISOString()}`;
-  return { raft, predecessors: { ids, generations: [generation] }, failures, name, losses, restoreFiles };
+  return {
+    raft,
+    predecessors: { ids, generations: [generation] },
+    outdated: backup.isOutdated ? { failures } : null,
+    name,
+    losses,
+    restoreFiles,
+  };
 }
 
 /**

@@ -93,8 +93,8 @@ describe('a state file', () => {
     await saved(['one']);
     await expect(opened({ owner: 'bob' })).rejects.toThrow(/holds the state of ann, not of bob/);
     const { recordOf } = await import('./records.ts');
-    const title = { format: 'lockstep-state', version: 4, owner: 'ann' };
+    const title = { format: 'lockstep-state', version: 5, owner: 'ann' };
     await writeFile(path, Buffer.concat([title, ['one']].map((part) => recordOf(JSON.stringify(part)))));
-    await expect(readBack()).rejects.toThrow(/has version 4 of its format, .* versions up to 3/);
+    await expect(readBack()).rejects.toThrow(/has version 5 of its format, .* versions up to 4/);
   });
 });

@@ -32,6 +32,8 @@ export class StateFile<Image> {
   tornBytes = 0;
   /** Whether the file comes from a release up to 0.3.0. Rewrites keep that. */
   isLegacy = false;
+  /** Whether the file had an older format version when it was opened. */
+  wasOutdated = false;
   /** What has been saved beside the states. */
   knowledge: Knowledge = {};
   private readonly settings: StateFileSettings<Image>;
@@ -193,9 +195,13 @@ export class StateFile<Image> {
   }
 
   private async resumeFrom(content: Buffer): Promise<void> {
-    const { image, generation, knowledge, isLegacy, size, wholeSize } = readState(content, this.settings);
+    const { image, generation, knowledge, isLegacy, isOutdated, size, wholeSize } = readState(
+      content,
+      this.settings,
+    );
     this.knowledge = knowledge;
     this.isLegacy = isLegacy;
+    this.wasOutdated = isOutdated;
     this.ownGeneration = generation;
     this.last = image;
     this.file = await open(this.settings.path, 'a');

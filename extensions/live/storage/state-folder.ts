@@ -39,6 +39,8 @@ export interface StateKind<Image> {
   isBlank(image: Image): boolean;
   /** Returns the id of a persistent state's cluster, or several numbers of which one is that id. */
   clusterIds(image: Image): readonly number[];
+  /** Migrates a folder whose state file has an older format version. It passes the new state to `save`. */
+  migrate?(folder: string, image: Image, save: (image: Image) => Promise<void>): Promise<void>;
 }
 
 /**
@@ -112,6 +114,7 @@ export class StateFolder<Image extends MemberImage> {
       if (successor !== null && compareGenerations(successor, state.generation) > 0)
         throw new StartError(replacedText(path, successor));
       await nameReplacedClusters(state, format, kind);
+      await migrate(path, state, kind);
       return new StateFolder(path, kind, {
         state,
         addresses: await AddressBook.in(path),
@@ -261,6 +264,19 @@ export async function successorIn(folder: string): Promise<Generation | null> {
   } catch (error) {
     throw damagedFile(path, 0, error);
   }
+}
+
+async function migrate<Image>(
+  folder: string,
+  state: StateFile<Image>,
+  kind: StateKind<Image>,
+): Promise<void> {
+  if (state.image === null || !state.wasOutdated) return;
+  await kind.migrate?.(folder, state.image, (image) => {
+    // Only a rewrite writes the header with the new version.
+    state.adopt(state.generation);
+    return state.save(image);
+  });
 }
 
 function replacedText(folder: string, successor: Generation): string {

@@ -17,11 +17,14 @@ interface FileHeader {
   readonly hasClusterIds?: true;
 }
 
+/** The version of a member's state file from which each command's outcome is stored with it. */
+export const VERSION_WITH_OUTCOMES = 4;
+
 /**
- * The latest version of the state file format. Each file is written with the lowest version that covers its
- * content: 2 if it has a generation, and 3 if it has a streaming machine.
+ * The latest version of the state file format. A controller's file has version 1, or 2 if it has a generation. Version 3
+ * has added streaming machines.
  */
-const VERSION = 3;
+const VERSION = VERSION_WITH_OUTCOMES;
 
 /** The functions that encode consecutive persistent states (images) as differences. */
 export interface ImageChanges<Image> {
@@ -33,8 +36,8 @@ export interface ImageChanges<Image> {
    * @throws {TypeError} if the difference does not fit that state
    */
   applyChange(before: Image | null, change: unknown): Image;
-  /** Returns the format version that this state and all later ones need. Default: 1. */
-  versionOf?(image: Image): number;
+  /** The format version that these states need. Default: 1. */
+  readonly version?: number;
 }
 
 /** The path, owner and encoding of a state file. */
@@ -53,6 +56,8 @@ export interface FoundState<Image> {
   readonly knowledge: Knowledge;
   /** Whether a release up to 0.3.0 has written the file's header. */
   readonly isLegacy: boolean;
+  /** Whether the file has an older format version than its states need, so that they must be migrated. */
+  readonly isOutdated: boolean;
   /** The size of the file's complete records in bytes. */
   readonly size: number;
   /** Whether the bytes after them are damaged records, rather than one that a crash has torn. */
@@ -68,7 +73,7 @@ export function wholeFile<Image>(
   generation: Generation | null,
   { isLegacy = false, knowledge }: { readonly isLegacy?: boolean; readonly knowledge?: Knowledge } = {},
 ): Buffer {
-  const version = Math.max(generation === null ? 1 : 2, changes.versionOf?.(image) ?? 1);
+  const version = Math.max(generation === null ? 1 : 2, changes.version ?? 1);
   const header: FileHeader = {
     format: 'lockstep-state',
     version,
@@ -143,6 +148,7 @@ export function readIntactPart<Image>(content: Buffer, format: StateFormat<Image
     generation: found.generation ?? null,
     knowledge,
     isLegacy,
+    isOutdated: found.version < (changes.version ?? 1),
     size,
     wholeSize,
     isDamaged,

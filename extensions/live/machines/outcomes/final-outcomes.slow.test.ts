@@ -59,21 +59,14 @@ it('an upgraded plain machine without a version shows a failed command to nobody
   expect(warnings.mock.calls).toEqual([]);
 });
 
-it('a streaming machine whose state differs only votes, until a version lets it skip the failed command', async () => {
-  const { local, members, run, write, wordsAt } = await versionedCluster('streaming', false, 1, 1, 2);
+it('an upgraded streaming machine without a version builds its state again without a failed command', async () => {
+  const { members, warnings, write, wordsAt } = await versionedCluster('streaming', false, 1, 1, 2);
   const seen: unknown[] = [];
   members.c.watch('all', (words) => seen.push(words));
   await eventually(() => expect(seen).toHaveLength(1));
-  await expect(members.a.propose('new')).rejects.toMatchObject(FAILED);
-  await eventually(() => expect(members.c.metrics().suspension).toContain('its state differs'));
-
-  await expect(members.c.transferLeadership('c')).rejects.toMatchObject(FAILED);
-  await expect(members.c.backup(local.path('backup'))).rejects.toMatchObject(FAILED);
-  await members.b.stop();
-  await write(['last'], 'c');
-  expect(await members.c.read('all')).toEqual(['last']);
-  expect(seen).toEqual([[]]);
-
-  await run('c', 2, true);
+  for (const word of ['new', 'newer']) await expect(members.a.propose(word)).rejects.toMatchObject(FAILED);
+  await write(['last']);
   expect(await wordsAt('c')).toEqual(['last']);
+  await eventually(() => expect(seen).toEqual([[], ['last']]));
+  expect(warnings.mock.calls).toEqual([[expect.stringContaining('raise machineVersion')]]);
 });

@@ -20,26 +20,19 @@ function powerLoss({ local, members }: VersionedCluster): () => Promise<void> {
   };
 }
 
-/** Has all machines lose power when the leader `a` has committed a word, and begins to apply it. */
-async function losePowerAt(cluster: VersionedCluster, word: string): Promise<void> {
-  let end: (() => Promise<void>) | undefined;
-  cluster.hooks.onApply = (name, each) => {
-    if (name === 'a' && each === word) end ??= powerLoss(cluster);
-  };
+/** Has all machines lose power when the leader `a` has responded to a word, which the others have not applied yet. */
+async function losePowerAfter(cluster: VersionedCluster, word: string): Promise<void> {
   await cluster.members.a.propose(word).catch(() => undefined);
-  await end?.();
+  await powerLoss(cluster)();
 }
-
-const waitsFor = ({ warnings }: VersionedCluster, name: string) =>
-  eventually(() => expect(warnings).toHaveBeenCalledWith(expect.stringContaining(`or replace ${name},`)));
 
 describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %s service', (kind) => {
   /** Only `a` knows the word `new`, and nobody has a `machineVersion`. The others start again without it. */
   async function afterAcknowledgement(): Promise<VersionedCluster> {
     const cluster = await versionedCluster(kind, false, 2, 1, 1);
-    await losePowerAt(cluster, 'new');
+    await losePowerAfter(cluster, 'new');
     await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await waitsFor(cluster, 'a');
+    await Promise.all([cluster.suspensionOf('b'), cluster.suspensionOf('c')]);
     return cluster;
   }
 
@@ -49,93 +42,54 @@ describe.each<Kind>(['plain', 'streaming'])('after the loss of the leader of a %
     expect(await members.b.read('all')).toEqual(['new']);
   });
 
-  it('the metrics say why the others wait, for as long as they do', async () => {
-    const cluster = await versionedCluster(kind, false, 1, 1, 1);
-    const reasons = () => [cluster.members.b, cluster.members.c].map((each) => each.metrics().suspension);
-    await losePowerAt(cluster, 'bad');
-    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    const reason: unknown = expect.stringContaining('may have acknowledged');
-    await eventually(() => expect(reasons()).toEqual([reason, reason]));
-    await cluster.run('a', 1);
-    await eventually(() => expect(reasons()).toEqual([null, null]));
-  });
-
-  it('such a command is kept for the member that replaces it', async () => {
-    const { local, run, members } = await afterAcknowledgement();
-    rmSync(local.path('a'), { recursive: true });
-    await run('a', 2);
-    expect(await members.b.read('all')).toEqual(['new']);
-  });
-
-  it('that leader is neither removed nor demoted, so its command is kept', async () => {
+  it('such a command is served once one other member is upgraded', async () => {
     const { run, members } = await afterAcknowledgement();
-    const refusal = /a cannot be \w+: it may have acknowledged a command/;
-    await expect(members.b.remove('a')).rejects.toThrow(refusal);
-    await expect(members.c.demote('a')).rejects.toThrow(refusal);
-    await run('a', 2, true);
+    await run('c', 2);
     expect(await members.b.read('all')).toEqual(['new']);
   });
 
-  it('its removal is refused also if it is requested before the others have reached that command', async () => {
-    const cluster = await versionedCluster(kind, false, 2, 1, 1);
-    await cluster.write(Array.from({ length: 300 }, (_, at) => `word ${at}`));
-    await losePowerAt(cluster, 'new');
-    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await expect(cluster.members.b.remove('a')).rejects.toThrow();
-    await cluster.run('a', 2, true);
-    expect(await cluster.members.b.read('all')).toContain('new');
-  });
+  it.each([1, 2])(
+    'the others serve without it, with version %i and the command that has failed there',
+    async (version) => {
+      const cluster = await versionedCluster(kind, false, 1, 1, 1);
+      await losePowerAfter(cluster, 'new');
+      await Promise.all([cluster.run('b', version), cluster.run('c', version)]);
+      await cluster.write(['last'], 'b');
+      expect(await cluster.members.b.read('all')).toEqual(['last']);
+    },
+  );
 
-  it('the forced removal of that leader lets a command fail that throws everywhere', async () => {
+  it('it is removed without force after its first failing command', async () => {
     const cluster = await versionedCluster(kind, false, 1, 1, 1);
-    await losePowerAt(cluster, 'bad');
-    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await cluster.members.b.remove('a', { force: true });
-    await cluster.write(['last'], 'b');
-    expect(await cluster.members.b.read('all')).toEqual(['last']);
-  });
-
-  it('a leader that was lost while commands failed is removed without force', async () => {
-    const cluster = await versionedCluster(kind, false, 1, 1, 1);
-    await expect(cluster.members.a.propose('bad')).rejects.toMatchObject(FAILED);
-    await losePowerAt(cluster, 'bad again');
+    await losePowerAfter(cluster, 'bad');
     await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
     await cluster.members.b.remove('a');
     await eventually(() => expect(cluster.members.b.voters).toEqual(['b', 'c']));
   });
 
-  it('the others serve without it if commands have failed before', async () => {
-    const cluster = await versionedCluster(kind, false, 1, 1, 1);
-    await expect(cluster.members.a.propose('bad')).rejects.toMatchObject(FAILED);
-    await losePowerAt(cluster, 'bad again');
-    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await cluster.write(['last'], 'b');
-    expect(await cluster.members.b.read('all')).toEqual(['last']);
-  });
-
-  it('the log has the success of a command that it has acknowledged while others failed', async () => {
-    const cluster = await versionedCluster(kind, false, 2, 1, 1);
-    await expect(cluster.members.a.propose('bad')).rejects.toMatchObject(FAILED);
-    await cluster.write(['new']);
-    await powerLoss(cluster)();
-    for (const name of ['b', 'c']) rmSync(cluster.local.path(`${name}/failed-commands`), { force: true });
-    await Promise.all([cluster.run('b', 1), cluster.run('c', 1)]);
-    await eventually(() =>
-      expect(
-        [cluster.members.b, cluster.members.c].map((each) => each.metrics().suspension).join(),
-      ).toContain('unknown new'),
-    );
-    await cluster.run('c', 2);
-    expect(await cluster.members.b.read('all')).toEqual(['new']);
-  });
-
   it('a rollback of the only member lets no command fail that has succeeded a moment ago', async () => {
     const cluster = await versionedCluster(kind, false, 2);
-    await cluster.write(['new']);
-    const { appliedIndex } = cluster.members.a.metrics();
-    await eventually(() => expect(cluster.members.a.metrics().appliedIndex).toBeGreaterThan(appliedIndex));
-    await powerLoss(cluster)();
+    await losePowerAfter(cluster, 'new');
     await cluster.run('a', 1);
     await cluster.suspensionOf('a');
+  });
+});
+
+describe.each<Kind>(['plain', 'streaming'])('a %s service with one member down for good', (kind) => {
+  it('serves after an invalid command of an upgraded member, whose leader is older', async () => {
+    const { members, write } = await versionedCluster(kind, true, 1, 2, 1);
+    await members.c.stop();
+    await expect(members.b.propose('bad')).rejects.toMatchObject(FAILED);
+    await write(['last']);
+    expect(await members.a.read('all')).toEqual(['last']);
+  });
+
+  it('keeps the order of a batch in which an older leader meets a new command', async () => {
+    const { members } = await versionedCluster(kind, true, 1, 2, 1);
+    await members.c.stop();
+    const words = ['first', 'new', 'bad', 'last'];
+    const results = await Promise.allSettled(words.map((word) => members.b.propose(word)));
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled']);
+    expect(await members.b.read('all')).toEqual(['first', 'new', 'last']);
   });
 });

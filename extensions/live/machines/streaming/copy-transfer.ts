@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { PRIVATE_FILE, SYNC_BYTES, makeDurableFolder, syncFolder } from '../../storage/durable-folder.ts';
 import { PART_BYTES } from '../machine-host.ts';
-import type { Settle } from '../outcomes/batch-run.ts';
+import type { Batch } from '../outcomes/batch.ts';
 import { batchesIn } from './journal.ts';
 import type { Batches } from './journal.ts';
 import { snapshotName, parseSnapshotName } from './snapshot-file.ts';
@@ -22,8 +22,8 @@ export type CopyRequest =
    */
   | { readonly what: 'snapshot'; readonly position: number }
   | { readonly what: 'part'; readonly position: number; readonly id: string; readonly offset: number }
-  /** Requests the command batches that the other member applied after its first `position` batches. */
-  | { readonly what: 'batches'; readonly position: number };
+  /** Requests the command batches that the other member applied after its first `position` batches. Release 0.5.0 requests and sends only their commands. */
+  | { readonly what: 'batches'; readonly position: number; readonly withOutcomes?: true };
 
 /** Sends a fetch request to one particular member. See `Fetch` for the results. */
 export type FetchFromPeer = (request: CopyRequest) => Promise<unknown>;
@@ -37,7 +37,12 @@ export async function serveCopyRequest<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
   request: CopyRequest,
 ): Promise<SnapshotFile | string | Batches | null> {
-  if (request.what === 'batches') return copy.journal.read(request.position);
+  if (request.what === 'batches') {
+    const found = await copy.journal.read(request.position);
+    if (found === null || request.withOutcomes === true) return found;
+    const batches = batchesIn(found.text) as readonly Batch[];
+    return { ...found, text: JSON.stringify(batches.map(({ commands }) => commands)) };
+  }
   const snapshot = copy.snapshotFor(request.position) ?? null;
   if (request.what === 'snapshot') return snapshot;
   if (snapshot?.id !== request.id) return null;
@@ -98,26 +103,28 @@ export async function download(
 
 /**
  * Fetches command batches from another member and applies them to a local copy of the state, which never
- * advances beyond `target` applied batches. Returns false if the other member lacks the batches. It waits at a batch that
- * `settle` postpones.
+ * advances beyond `target` applied batches. Returns false if the other member lacks the batches. It waits at a batch for
+ * which `apply` returns false.
  */
 export async function fetchCommands<M extends StreamingMachineTypes>(
   fetchFromPeer: FetchFromPeer,
   copy: StateCopy<M>,
   target: number,
-  settle: Settle,
+  apply: (batch: Batch) => boolean,
   isOver: () => boolean,
 ): Promise<boolean> {
-  const found = (await fetchFromPeer({ what: 'batches', position: copy.position })) as
+  const found = (await fetchFromPeer({ what: 'batches', position: copy.position, withOutcomes: true })) as
     | Batches
     | null
     | undefined;
   if (found === null) return false;
   if (found === undefined || isOver()) return true;
-  const batches = batchesIn(found.text) as readonly M['Command'][][];
+  const batches = batchesIn(found.text).map((batch) =>
+    Array.isArray(batch) ? { commands: batch, failed: null, version: 0 } : (batch as Batch),
+  );
   // Raft may apply some of the fetched batches in the meantime.
   while (copy.position < Math.min(target, found.end) && !isOver())
-    if (copy.apply(batches[copy.position - found.first] ?? [], settle) === null) await pause(RETRY_MS);
+    if (!apply(batches[copy.position - found.first] as Batch)) await pause(RETRY_MS);
   await copy.journal.written();
   return true;
 }

@@ -1,10 +1,10 @@
-import { rename, stat } from 'node:fs/promises';
+import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plainCopy } from '../../encoding/plain-copy.ts';
 import { StartError } from '../../start-error.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
 import { recordOf, textOf } from '../../storage/records.ts';
-import { DamagedStateFile } from '../../storage/state-file-error.ts';
+import { DamagedStateFile, missingFile } from '../../storage/state-file-error.ts';
 import { storedRecords } from '../../storage/stored-records.ts';
 import { newId } from './stored-state-ref.ts';
 
@@ -40,6 +40,23 @@ export function parseSnapshotName(name: string): Omit<SnapshotFile, 'bytes'> | n
 }
 
 /**
+ * Returns the latest snapshot in a folder that was taken at or before a position.
+ *
+ * @throws {DamagedStateFile} if there is none
+ */
+export async function findSnapshot(folder: string, position: number): Promise<Omit<SnapshotFile, 'bytes'>> {
+  const names = await readdir(folder).catch((error: unknown) => {
+    throw missingFile(folder, error);
+  });
+  const [found] = names
+    .flatMap((name) => parseSnapshotName(name) ?? [])
+    .filter((each) => each.position <= position)
+    .sort((a, b) => b.position - a.position);
+  if (found === undefined) throw missingFile(`the snapshot in ${folder}`);
+  return found;
+}
+
+/**
  * Writes a snapshot file with the items as they are at the time of this call. After a crash or an abort
  * through `signal`, no partial file has a snapshot's name.
  */
@@ -51,7 +68,10 @@ export async function writeSnapshot(
 ): Promise<SnapshotFile> {
   const id = newId();
   const path = join(folder, snapshotName({ position, id }));
-  await writeNewFile(`${path}.new`, recordsOf(captureItems(items), signal));
+  await writeNewFile(`${path}.new`, recordsOf(captureItems(items), signal)).catch(async (error: unknown) => {
+    await rm(`${path}.new`, { force: true });
+    throw error;
+  });
   await rename(`${path}.new`, path);
   await syncFolder(folder);
   return { position, id, bytes: (await stat(path)).size };
@@ -106,7 +126,7 @@ function captureItems(
   const next = async (): Promise<IteratorResult<unknown>> => {
     const result = await (first ?? iterator.next());
     first = null;
-    return result.done === true ? result : { value: plainCopy(result.value) };
+    return result.done === true ? result : { value: plainCopy(result.value, Infinity) };
   };
   const end = async (): Promise<IteratorResult<unknown>> =>
     (await iterator.return?.()) ?? { done: true, value: undefined };
@@ -122,7 +142,7 @@ function copyItems(items: Iterable<unknown>): Iterable<unknown> {
   const flat: unknown[] = [];
   for (const item of items) {
     flat.push(Array.isArray(item) ? item.length : -1);
-    for (const part of Array.isArray(item) ? item : [item]) flat.push(plainCopy(part));
+    for (const part of Array.isArray(item) ? item : [item]) flat.push(plainCopy(part, Infinity));
   }
   return (function* () {
     for (let at = 0; at < flat.length;) {

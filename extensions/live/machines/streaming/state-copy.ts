@@ -1,18 +1,30 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { plainCopy } from '../../encoding/plain-copy.ts';
+import { NotPlainError, plainCopy } from '../../encoding/plain-copy.ts';
+import { StartError } from '../../start-error.ts';
 import { makeDurableFolder } from '../../storage/durable-folder.ts';
 import { checkHolds } from '../../storage/file-in-place.ts';
 import { missingFile } from '../../storage/state-file-error.ts';
 import { VerifiedRanges } from '../../storage/stored-records.ts';
 import { outcomeOf } from '../batch-machine.ts';
 import type { Outcome } from '../batch-machine.ts';
-import { BatchRun } from '../outcomes/batch-run.ts';
-import type { BatchId, Settle } from '../outcomes/batch-run.ts';
-import { Journal } from './journal.ts';
-import { readSnapshot, snapshotName, parseSnapshotName, writeSnapshot } from './snapshot-file.ts';
+import { FAILED_ELSEWHERE, appliedOutcome, runCommands } from '../outcomes/batch.ts';
+import type { Batch, NewBatch, Run, Thrown } from '../outcomes/batch.ts';
+import { Journal, batchesIn } from './journal.ts';
+import { findSnapshot, readSnapshot, snapshotName, writeSnapshot } from './snapshot-file.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
+
+/** The outcome of a replayed command, which nobody reads. */
+const NO_RESULT = { value: null };
+
+/** A user's streaming machine, with what its member knows about it. */
+export interface Service<M extends StreamingMachineTypes> {
+  readonly machine: StreamingMachine<M>;
+  /** The `machineVersion`, or 0. */
+  readonly version: number;
+  warn(text: string): void;
+}
 
 /**
  * The in-memory state of a streaming machine, with the folder from which it can be rebuilt: a snapshot and a
@@ -22,9 +34,12 @@ import type { StreamingMachine, StreamingMachineTypes } from './streaming-machin
  */
 export class StateCopy<M extends StreamingMachineTypes> {
   readonly folder: string;
-  readonly journal: Journal;
-  private readonly machine: StreamingMachine<M>;
-  private readonly state: M['State'];
+  /** The confirmed batches. `open` sets it. */
+  journal!: Journal;
+  /** Whether the state is that after the confirmed and unconfirmed batches. If it is not, call `rebuild`. */
+  isIntact = true;
+  private readonly service: Service<M>;
+  private state!: M['State'];
   /** The snapshot files in the folder, oldest first. */
   private snapshots: readonly SnapshotFile[];
   /** The readers of the snapshot files that other members have fetched. */
@@ -35,94 +50,115 @@ export class StateCopy<M extends StreamingMachineTypes> {
    * should not all write a snapshot at the same moment.
    */
   private readonly snapshotJitter = 1 + Math.random() / 4;
-  /** The next batch, once it has begun. The state may then be between two positions, and must get no snapshot. */
-  private current: { readonly text: string; readonly run: BatchRun<M['Command'], M['Result']> } | null = null;
+  /** The journal's texts for the batches that have been run, but not confirmed. The state must get no snapshot with them. */
+  private unconfirmed: string[] = [];
+  /** The command that has stopped a batch halfway, so that no other can be run. */
+  private thrown: Thrown | null = null;
+  /** Whether a command that has failed in the cluster has had an effect here, so that none is run any more. */
+  private skipsFailures = false;
   /** Whether a snapshot is reading the state, or is about to. No further batch may begin meanwhile. */
   private isBeingRead = false;
-  /** Continues a snapshot that waits for the end of the current batch. */
-  private onBatchEnd = (): void => {};
+  /** Continues a snapshot that waits for the unconfirmed batches. */
+  private onSettled = (): void => {};
   private maintenance: Promise<void> | null = null;
+  private rebuilding: Promise<void> | null = null;
 
-  private constructor(
-    machine: StreamingMachine<M>,
-    folder: string,
-    opened: { state: M['State']; snapshot: SnapshotFile; journal: Journal },
-  ) {
-    this.machine = machine;
+  private constructor(service: Service<M>, folder: string, snapshot: SnapshotFile) {
+    this.service = service;
     this.folder = folder;
-    this.state = opened.state;
-    this.snapshots = [opened.snapshot];
-    this.journal = opened.journal;
+    this.snapshots = [snapshot];
   }
 
   /** Creates the initial state of a new cluster in a new folder. */
   static async create<M extends StreamingMachineTypes>(
-    machine: StreamingMachine<M>,
+    service: Service<M>,
     folder: string,
   ): Promise<StateCopy<M>> {
     await makeDurableFolder(folder);
     await writeSnapshot(folder, 0, [], new AbortController().signal);
-    return StateCopy.open(machine, folder, 0);
+    return StateCopy.open(service, folder, 0);
   }
 
   /**
-   * Rebuilds the state at a position from a folder, and deletes the files that are not needed for it.
+   * Builds the state at a position from a folder, and deletes the files that are not needed for it.
    *
    * @throws {DamagedStateFile} if a needed file is missing or damaged
+   * @throws {StartError} if a command throws that has succeeded before
    */
   static async open<M extends StreamingMachineTypes>(
-    machine: StreamingMachine<M>,
+    service: Service<M>,
     folder: string,
     position: number,
-    replay: Settle = acceptFailures,
   ): Promise<StateCopy<M>> {
-    const names = await readdir(folder).catch((error: unknown) => {
-      throw missingFile(folder, error);
+    const found = await findSnapshot(folder, position);
+    const name = snapshotName(found);
+    const snapshot = { ...found, bytes: (await stat(join(folder, name))).size };
+    const copy = new StateCopy(service, folder, snapshot);
+    await copy.restore(snapshot);
+    for (const other of await readdir(folder))
+      if (other.startsWith('snapshot-') && other !== name) await rm(join(folder, other));
+    copy.journal = await Journal.open(folder, found.position, position, (batch) => {
+      if (copy.isIntact) copy.replay(batch as Batch);
     });
-    const [found] = names
-      .flatMap((name) => parseSnapshotName(name) ?? [])
-      .filter((each) => each.position <= position)
-      .sort((a, b) => b.position - a.position);
-    if (found === undefined) throw missingFile(`the snapshot in ${folder}`);
-    const path = join(folder, snapshotName(found));
-    const state = await readSnapshot<M['Item'], M['State']>(path, (items) => machine.restore(items));
-    for (const name of names)
-      if (name.startsWith('snapshot-') && name !== basename(path)) await rm(join(folder, name));
-    const journal = await Journal.open(folder, found.position, position, (batch, key) => {
-      const run = new BatchRun(batch as M['Command'][], (command) => ({
-        value: machine.apply(state, command),
-      }));
-      replay({ key, version: 0, term: null }, run);
-    });
-    const snapshot = { ...found, bytes: (await stat(path)).size };
-    return new StateCopy(machine, folder, { state, snapshot, journal });
+    if (!copy.isIntact) await copy.rebuild();
+    return copy;
   }
 
   get id(): string {
     return basename(this.folder);
   }
 
+  /** The number of confirmed batches since the cluster began. */
   get position(): number {
     return this.journal.position;
   }
 
-  /** Applies the next batch, and returns its outcomes. If it returns null, it must be called again for that batch. */
-  apply(
-    commands: readonly M['Command'][],
-    settle = acceptFailures,
-    entry: Omit<BatchId, 'key'> = { version: 0, term: null },
-  ): readonly Outcome<M['Result']>[] | null {
-    if (this.isBeingRead && this.current === null) return null;
-    const { text, run } = (this.current ??= this.begin(JSON.stringify(commands)));
-    if (!settle({ key: this.position, ...entry }, run)) return null;
-    this.current = null;
-    this.journal.add(text);
-    this.onBatchEnd();
-    return run.outcomes;
+  /** Runs a batch after the unconfirmed ones. If it returns null, it must be called again later. */
+  run(batch: Batch, asNew?: NewBatch): Run | Thrown | null {
+    if (this.isBeingRead || !this.isIntact) return null;
+    if (this.thrown !== null) return this.thrown;
+    // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
+    // the log.
+    const text = JSON.stringify(batch.commands);
+    const copied = { commands: JSON.parse(text) as unknown[], failed: batch.failed, version: batch.version };
+    const run = this.runInPlace(copied, (result) => appliedOutcome(() => plainCopy(result)), asNew);
+    if (!this.isIntact) return null;
+    if (run.kind === 'thrown') return (this.thrown = run);
+    const { length } = run.outcomes;
+    const commands = length < batch.commands.length ? JSON.stringify(batch.commands.slice(0, length)) : text;
+    this.unconfirmed.push(
+      `{"commands":${commands},"failed":[${run.failed.join()}],"version":${batch.version}}`,
+    );
+    return run;
+  }
+
+  /** Moves the oldest unconfirmed batch into the journal. */
+  confirm(): void {
+    this.journal.add(this.unconfirmed.shift() as string);
+    if (this.unconfirmed.length === 0) this.onSettled();
+  }
+
+  /** Gives up the unconfirmed batches. The state has their effects until `rebuild`. */
+  discard(): void {
+    this.unconfirmed = [];
+    this.isIntact = false;
+    this.onSettled();
+  }
+
+  /** Builds the state after the confirmed batches from the files. Calls made while this is in progress share its promise. */
+  rebuild(): Promise<void> {
+    this.rebuilding ??= this.readAgain().finally(() => {
+      this.rebuilding = null;
+    });
+    return this.rebuilding;
   }
 
   query(query: M['Query']): M['Answer'] {
-    return copyResult(this.machine.query(this.state, query), 'query');
+    const answer = this.service.machine.query(this.state, query);
+    // Later changes of the state must not affect the result.
+    const copy = outcomeOf(() => plainCopy(answer));
+    if ('error' in copy) throw new TypeError(`the result of query() cannot be sent: ${copy.error}`);
+    return copy.value;
   }
 
   /**
@@ -162,7 +198,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
 
   /**
    * Writes a snapshot if one is due, and deletes the files that are needed only for positions before
-   * `needed()`. Calls made while this is in progress share its promise. `resume` is called if `apply` has postponed
+   * `needed()`. Calls made while this is in progress share its promise. `resume` is called if `run` has postponed
    * batches for the snapshot, and takes them again.
    */
   runMaintenance(needed: () => number, resume = (): void => {}): Promise<void> {
@@ -174,29 +210,76 @@ export class StateCopy<M extends StreamingMachineTypes> {
 
   async close(): Promise<void> {
     this.closing.abort();
-    this.onBatchEnd();
-    await this.maintenance?.catch(() => undefined);
+    this.onSettled();
+    await Promise.allSettled([this.maintenance, this.rebuilding]);
     await this.journal.close();
   }
 
-  private begin(text: string): NonNullable<typeof this.current> {
-    // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
-    // the log.
-    const run = new BatchRun(JSON.parse(text) as M['Command'][], (command) => {
-      const result = this.machine.apply(this.state, command);
-      return outcomeOf(() => copyResult(result, 'apply'));
-    });
-    return { text, run };
+  /**
+   * A failed command is run too, because it may have changed the leader's state before it threw. A machine with a
+   * version promises that it has not, so another version skips it.
+   */
+  private runInPlace(
+    batch: Batch,
+    outcomeFor: (result: unknown) => Outcome<unknown>,
+    asNew?: NewBatch,
+  ): Run | Thrown {
+    const { machine, version } = this.service;
+    const apply = (command: unknown, hasFailed: boolean): Outcome<unknown> => {
+      if (hasFailed && (this.skipsFailures || batch.version !== version)) throw new Error(FAILED_ELSEWHERE);
+      const result = machine.apply(this.state, command);
+      if (!hasFailed) return outcomeFor(result);
+      this.skipsFailures = true;
+      this.discard();
+      this.service.warn(
+        'apply has accepted a command that has failed on a member with the same machineVersion. This member builds its state again without that command: raise machineVersion whenever apply accepts other commands than before',
+      );
+      throw new Error(FAILED_ELSEWHERE);
+    };
+    return runCommands(batch, apply, asNew);
+  }
+
+  private async restore(snapshot: SnapshotFile): Promise<void> {
+    const { machine } = this.service;
+    this.state = await readSnapshot<M['Item'], M['State']>(this.pathOf(snapshot), (items) =>
+      machine.restore(items),
+    );
+  }
+
+  private replay(batch: Batch): void {
+    const { skipsFailures } = this;
+    const run = this.runInPlace(batch, () => NO_RESULT);
+    // After the effect of a failed command, any other may throw.
+    if (run.kind === 'thrown' && skipsFailures === this.skipsFailures)
+      throw new StartError(
+        `apply has thrown "${run.error}" for a stored command that has succeeded before. The folder is intact: start a version of the service that can apply that command (docs/real-machines/raft.md#upgrade-your-service)`,
+      );
+  }
+
+  private async readAgain(): Promise<void> {
+    await this.maintenance?.catch(() => undefined);
+    await this.journal.flush();
+    const { skipsFailures } = this;
+    const snapshot = this.snapshots.at(-1) as SnapshotFile;
+    await this.restore(snapshot);
+    for (let next = snapshot.position; next < this.position && !this.closing.signal.aborted;) {
+      const found = await this.journal.read(next);
+      if (found === null) throw missingFile(`the journal in ${this.folder}`);
+      for (const batch of batchesIn(found.text).slice(next - found.first)) {
+        this.replay(batch as Batch);
+        if (skipsFailures !== this.skipsFailures) return this.readAgain();
+      }
+      next = found.end;
+    }
+    this.thrown = null;
+    this.isIntact = !this.closing.signal.aborted;
   }
 
   /** Returns the items of the state as it is now. If they are read from it later, commands wait until the last one. */
   private items(resume: () => void): Iterable<unknown> | AsyncIterable<unknown> {
-    const items = this.machine.snapshot(this.state);
-    if (
-      Symbol.iterator in items ||
-      !(Symbol.asyncIterator in items) ||
-      this.machine.hasFrozenItems === true
-    ) {
+    const { machine } = this.service;
+    const items = machine.snapshot(this.state);
+    if (Symbol.iterator in items || !(Symbol.asyncIterator in items) || machine.hasFrozenItems === true) {
       this.isBeingRead = false;
       // The caller has yet to copy the items, or to read the first one.
       queueMicrotask(resume);
@@ -208,27 +291,37 @@ export class StateCopy<M extends StreamingMachineTypes> {
     });
   }
 
-  private async renew(needed: () => number, resume: () => void): Promise<void> {
+  /** Adds a snapshot, unless the state is not the one after the confirmed batches, or its items are not JSON. */
+  private async takeSnapshot(resume: () => void): Promise<void> {
     const { signal } = this.closing;
-    if (signal.aborted) return;
-    const last = this.snapshots.at(-1);
-    const isDue =
-      last !== undefined && this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes;
-    if (isDue) {
-      this.isBeingRead = true;
-      // A leader whose commands keep failing is nearly always within a batch.
-      if (this.current !== null) await new Promise<void>((resolve) => (this.onBatchEnd = resolve));
-      if (signal.aborted) return;
+    this.isBeingRead = true;
+    try {
+      if (this.unconfirmed.length > 0) await new Promise<void>((resolve) => (this.onSettled = resolve));
+      if (signal.aborted || !this.isIntact || this.thrown !== null) return;
       this.journal.rotate();
-      const write = async (): Promise<SnapshotFile> =>
-        writeSnapshot(this.folder, this.position, this.items(resume), signal);
-      const next = await write().catch((error: unknown) => {
-        if (error !== signal.reason)
-          throw new Error(`the items of snapshot() could not be written: ${String(error)}`, { cause: error });
-      });
-      if (next === undefined) return;
+      const next = await writeSnapshot(this.folder, this.position, this.items(resume), signal);
       this.snapshots = [...this.snapshots, next];
+    } catch (error) {
+      if (error === signal.reason) return;
+      const text = `the items of snapshot() could not be written: ${String(error)}`;
+      // A client's command can cause this on all members, and the journal still has everything.
+      if (!(error instanceof NotPlainError)) throw new Error(text, { cause: error });
+      this.service.warn(
+        `${text}. Nothing is lost, but the member's folder grows until snapshot() returns JSON again`,
+      );
+    } finally {
+      const wasBeingRead = this.isBeingRead;
+      this.isBeingRead = false;
+      if (wasBeingRead) resume();
     }
+  }
+
+  private async renew(needed: () => number, resume: () => void): Promise<void> {
+    if (this.closing.signal.aborted || !this.isIntact) return;
+    const last = this.snapshots.at(-1) as SnapshotFile;
+    if (this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes)
+      await this.takeSnapshot(resume);
+    if (this.closing.signal.aborted) return;
     const kept = this.snapshotFor(needed());
     const dropped = this.snapshots.filter(({ position }) => position < (kept?.position ?? 0));
     this.snapshots = this.snapshots.slice(dropped.length);
@@ -242,18 +335,4 @@ export class StateCopy<M extends StreamingMachineTypes> {
 async function* followedBy(items: AsyncIterable<unknown>, onEnd: () => void): AsyncGenerator {
   yield* items;
   onEnd();
-}
-
-/** Settles a batch without asking anybody: whatever throws has failed. */
-const acceptFailures: Settle = (_batch, run) =>
-  run.continue({ known: undefined, skips: false, decides: () => true }) === null;
-
-/**
- * Returns a deep copy of a value that the machine returned, so that later changes of the state do not affect
- * it.
- */
-function copyResult<Value>(value: Value, of: string): Value {
-  const copy = outcomeOf(() => plainCopy(value));
-  if ('error' in copy) throw new TypeError(`${of}() has run, but its result cannot be sent: ${copy.error}`);
-  return copy.value;
 }

@@ -5,14 +5,18 @@ import type { NodeIndex } from '../../../../sim/index.ts';
 import { DamagedStateFile, StateFileError, haltReason } from '../../storage/state-file-error.ts';
 import { CatchUp } from '../catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES, neverApplied } from '../machine-host.ts';
-import type { HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
+import type { AppliedBatch, HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
 import { outcomeOf } from '../batch-machine.ts';
 import type { Batched } from '../batch-machine.ts';
-import type { Settle } from '../outcomes/batch-run.ts';
+import type { Batch, BatchRunner, NewBatch } from '../outcomes/batch.ts';
+import { emptyRange } from '../outcomes/earlier-releases/failure-range.ts';
+import type { FailureRange } from '../outcomes/earlier-releases/failure-range.ts';
 import { backupRecords, moveMachineAside } from './copy-backup.ts';
 import { serveCopyRequest, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
 import type { FetchFromPeer, CopyRequest } from './copy-transfer.ts';
+import { batchesIn } from './journal.ts';
 import { StateCopy } from './state-copy.ts';
+import type { Service } from './state-copy.ts';
 import { MACHINE_FOLDER, isStoredStateRef, newId } from './stored-state-ref.ts';
 import type { StoredStateRef } from './stored-state-ref.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
@@ -30,7 +34,8 @@ import type { StreamingMachine, StreamingMachineTypes } from './streaming-machin
 export class StreamingHost<M extends StreamingMachineTypes> implements MachineHost<M> {
   readonly machine: PausingMachine<Batched<M>>;
   readonly logBytes = 8 * 1024 * 1024;
-  private readonly own: StreamingMachine<M>;
+  readonly isInPlace = true;
+  private readonly own: Service<M>;
   private readonly port: HostPort<M>;
   private readonly catchUp: CatchUp<M>;
   private folder = '';
@@ -51,11 +56,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    * batches) that it is reading, and the time until which the files for that position are kept.
    */
   private readonly readers = new Map<unknown, { readonly position: number; readonly until: number }>();
+  private readonly rebuilding = new WeakSet<StateCopy<M>>();
   /** The queue of cleanup tasks, so that state copies are closed and deleted one at a time. */
   private cleanupQueue: Promise<void> = Promise.resolve();
 
   constructor(machine: StreamingMachine<M>, port: HostPort<M>) {
-    this.own = machine;
+    this.own = { machine, version: port.version, warn: (text) => port.warn(text) };
     this.port = port;
     this.catchUp = new CatchUp(port, (from, offer, isOver) => this.advance(from, offer, isOver));
     const initial = (): StoredStateRef => ({ $lockstepPosition: 0, copy: this.live.id });
@@ -64,15 +70,16 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
         return initial();
       },
       apply: neverApplied,
-      applyOrPause: (state, { command, term, version = 0, logsSuccess }) => {
-        const { $lockstepPosition: position, copy } = state as StoredStateRef;
-        const isAhead = position < this.live.position;
-        const result = isAhead ? null : this.live.apply(command, this.settle, { term, version, logsSuccess });
-        if (!isAhead && result === null) return null;
-        return { state: { $lockstepPosition: position + 1, copy } satisfies StoredStateRef, result };
-      },
+      applyOrPause: (state, entry, index) =>
+        (state as StoredStateRef).$lockstepPosition < this.live.position
+          ? { state: following(state), result: null }
+          : (port.outcomes().apply(state, entry, index) as AppliedBatch<M>),
       query: (_state, queries) => queries.map((query) => outcomeOf(() => this.live.query(query))),
     };
+  }
+
+  get isIntact(): boolean {
+    return this.live.isIntact;
   }
 
   async open(folder: string, saved: { readonly state: unknown } | null): Promise<void> {
@@ -83,12 +90,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     } else if (isStoredStateRef(saved.state)) {
       this.saved = saved.state;
       const { copy, $lockstepPosition: position } = saved.state;
-      this.opened = await StateCopy.open(
-        this.own,
-        join(this.folder, copy),
-        position,
-        this.port.outcomes.replay,
-      );
+      this.opened = await StateCopy.open(this.own, join(this.folder, copy), position);
     } else {
       const advice = 'start it with the machine that wrote it. A streaming machine needs a new cluster';
       throw new StateFileError(`${folder} holds the state of a plain machine`, advice);
@@ -102,16 +104,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
     if (state === this.saved) return write();
-    // The journal has the commands that have failed too, and the log that says so is about to be dropped.
-    const failures = this.live.position > 0 ? this.port.outcomes.failures.flush() : null;
-    await this.withCause(Promise.all([this.live.journal.flush(), failures]));
+    await this.withCause(this.live.journal.flush());
     // The new snapshot drops entries from the log, which are then only in these files.
     this.checkFiles();
     await write();
     this.saved = state as StoredStateRef;
-    // A state that differs is rebuilt correctly at the next start, unless a snapshot file has taken it in.
-    if (!this.port.outcomes.differs)
-      this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
+    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
   }
 
@@ -119,12 +117,49 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     this.live.checkFiles(this.saved?.$lockstepPosition ?? 0);
   }
 
-  keyAfter(_index: number, state: unknown): number {
-    return (state as StoredStateRef).$lockstepPosition;
+  run(state: unknown, batch: Batch, asNew?: NewBatch): ReturnType<BatchRunner['run']> {
+    const run = this.live.run(batch, asNew);
+    if (run?.kind !== 'complete') return run;
+    return { kind: run.kind, outcomes: run.outcomes, failed: run.failed, state: following(state) };
   }
 
-  oldestKey(): number {
-    return Math.min(this.live.journal.first, this.oldestNeeded());
+  confirm(): void {
+    this.live.confirm();
+  }
+
+  discard(): void {
+    this.live.discard();
+  }
+
+  /** A rebuild begins only here, so that no result from the old state is still on its way when it ends. */
+  onDurable(): void {
+    for (const copy of [this.live, this.second?.copy]) {
+      if (copy === undefined || copy.isIntact || this.rebuilding.has(copy)) continue;
+      this.rebuilding.add(copy);
+      this.port.log(
+        'this member builds its state again, without the commands that the cluster has not accepted',
+      );
+      const onRebuilt = (): void => {
+        if (!copy.isIntact) return;
+        this.rebuilding.delete(copy);
+        this.port.resume();
+      };
+      this.inBackground(copy.rebuild().then(onRebuilt));
+    }
+  }
+
+  async storedFailures(position: number): Promise<FailureRange> {
+    const found = await this.live.journal.read(position).catch(() => null);
+    if (found === null) return emptyRange(position);
+    const batches = batchesIn(found.text).slice(position - found.first) as readonly Batch[];
+    const unknown = batches.findIndex(({ failed }) => failed === null);
+    const known = batches.slice(0, unknown < 0 ? undefined : unknown);
+    const verdicts = known.map(({ failed }, at) => [position + at, failed ?? []] as const);
+    return {
+      from: position,
+      to: position + known.length,
+      batches: verdicts.filter(([, failed]) => failed.length > 0),
+    };
   }
 
   query(_state: unknown, query: M['Query']): M['Answer'] {
@@ -136,7 +171,6 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
-    this.port.outcomes.compareUnconfirmed(from);
     if (isStoredStateRef(offer.snapshot.machine)) this.catchUp.onOffer(from, offer);
     else this.port.halt(MIXED_MACHINES);
   }
@@ -184,11 +218,16 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (error instanceof DamagedStateFile) this.port.halt(haltReason(error));
   }
 
-  /** A copy that was loaded from a leader's snapshot continues at a later position than the last batch. */
-  private readonly settle: Settle = (batch, run) => {
-    this.port.outcomes.failures.skipTo(batch.key);
-    return this.port.outcomes.settle(batch, run);
-  };
+  /** Applies a batch from the journal of a leader. Returns false if that has to wait. */
+  private applyFetched(copy: StateCopy<M>, batch: Batch, leader: NodeIndex): boolean {
+    const outcomes = this.port.outcomes();
+    if (copy === this.live) outcomes.ahead.discard();
+    const failed = batch.failed ?? outcomes.earlier.fetchedFailures(leader, copy.position);
+    const run = failed === undefined ? null : copy.run({ ...batch, failed });
+    if (run?.kind === 'thrown') outcomes.onThrown(copy.position, run);
+    if (run?.kind === 'complete') copy.confirm();
+    return run?.kind === 'complete';
+  }
 
   private get live(): StateCopy<M> {
     if (this.opened === null) throw new Error('a machine is used only after it has been opened');
@@ -213,7 +252,16 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     };
     const copy = this.copyFor(target);
     if (copy !== null && copy.position >= target) return () => this.adopt(copy, target);
-    if (copy === null || !(await fetchCommands(fetchFromPeer, copy, target, this.settle, isOver)))
+    if (
+      copy === null ||
+      !(await fetchCommands(
+        fetchFromPeer,
+        copy,
+        target,
+        (batch) => this.applyFetched(copy, batch, from),
+        isOver,
+      ))
+    )
       await this.fetchCopy(fetchFromPeer, target, isOver);
     return null;
   }
@@ -247,8 +295,6 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (!(await download(fetchFromPeer, snapshot, folder, isOver))) return;
     try {
       this.second = { copy: await StateCopy.open(this.own, folder, snapshot.position), isOver };
-      // What a blank member has fetched before may have come from another cluster.
-      if (this.port.raft().durable.snapshot.index === 0) this.port.outcomes.failures.clear();
     } catch (error) {
       if (!(error instanceof DamagedStateFile)) throw error;
       const seconds = this.catchUp.backOff() / 1000;
@@ -265,7 +311,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   private adopt(copy: StateCopy<M>, position: number): StoredStateRef {
     const before = this.live;
-    this.port.outcomes.failures.skipTo(copy.position);
+    this.port.outcomes().ahead.discard();
     if (copy !== before) {
       this.opened = copy;
       this.second = null;
@@ -315,4 +361,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     const read = [...this.readers.values()].filter(({ until }) => until > now);
     return Math.min(this.saved?.$lockstepPosition ?? 0, ...read.map(({ position }) => position));
   }
+}
+
+/** Returns Raft's reference to the state after one more batch. */
+function following(state: unknown): StoredStateRef {
+  const { $lockstepPosition: position, copy } = state as StoredStateRef;
+  return { $lockstepPosition: position + 1, copy };
 }
