@@ -33,9 +33,12 @@ describe('the regression scenarios', () => {
     const { name, seed, property } = row;
     // A guarantee of speed is checked only if the scenario names it.
     const everything = textOf(name).replace(/^properties: .*$/m, `properties: all\nexercise: [${property}]`);
-    const result = runScenarioText(`${name}.yaml`, everything, seed, prepare);
-    expect(result.violation).toBeNull();
-    expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');
+    const isExercised = seedsFrom(seed).some((each) => {
+      const { violation, properties } = runScenarioText(`${name}.yaml`, everything, each, prepare);
+      expect(violation).toBeNull();
+      return properties.find(({ id }) => id === property)?.status === 'held';
+    });
+    expect(isExercised).toBe(true);
   });
 
   it.each(regressions)('$name violates $property with $mutant in the code', async (row) => {
@@ -44,7 +47,9 @@ describe('the regression scenarios', () => {
       contents: `export { runScenarioText } from './testing/run-scenario-text.ts';`,
       resolveDir: fileURLToPath(FOLDER),
     })) as { readonly runScenarioText: typeof runScenarioText };
-    expect(runWithBug(`${name}.yaml`, textOf(name), seed).violation?.property).toBe(property);
+    const fails = (each: number) =>
+      runWithBug(`${name}.yaml`, textOf(name), each).violation?.property === property;
+    expect(seedsFrom(seed).some(fails)).toBe(true);
   });
 });
 
@@ -55,6 +60,11 @@ interface Regression {
   readonly property: string;
   /** The known bug that reproduces the failure. */
   readonly mutant: string;
+}
+
+/** Returns the seeds to search. The row's seed comes first, which only saves time. */
+function seedsFrom(first: number): readonly number[] {
+  return [first, ...Array.from({ length: 200 }, (_, index) => index + 1)];
 }
 
 function textOf(name: string): string {

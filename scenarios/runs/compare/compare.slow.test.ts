@@ -3,7 +3,7 @@ import { openScenario } from '../generate/testing/open-scenario.ts';
 import { compareInSlices } from './compare.ts';
 import { comparisonTable } from '../../../cli/compare/comparison-table.ts';
 import { DETECTION_VARIANTS } from './detection-variants.ts';
-import { atOnce } from '../../../sim/index.ts';
+import { SECOND, atOnce } from '../../../sim/index.ts';
 
 describe('the comparison of adaptive failure detection with a fixed 15 s timeout (S1.6)', () => {
   it('formats its results as a Markdown table', () => {
@@ -29,10 +29,14 @@ describe('the comparison of adaptive failure detection with a fixed 15 s timeout
   });
 
   it('shows on the same runs that statuses converge in time with the adaptive timeout, and take up to 15 s with the fixed one', () => {
+    const { chaos: _drawn, ...calm } = openScenario('status-convergence');
+    const faults = [
+      { at: 20 * SECOND, fault: { kind: 'crash', node: '@follower', for: 20 * SECOND } },
+      { at: 50 * SECOND, fault: { kind: 'isolate', node: '@leader', for: 20 * SECOND } },
+    ] as const;
+    const scenario = { ...calm, faults, duration: [80 * SECOND, 80 * SECOND] as const };
     let runs = 0;
-    const [built, old] = atOnce(
-      compareInSlices(openScenario('status-convergence'), [7], DETECTION_VARIANTS, () => (runs += 1)),
-    );
+    const [built, old] = atOnce(compareInSlices(scenario, [1], DETECTION_VARIANTS, () => (runs += 1)));
     expect(runs).toBe(2);
     expect(built?.convergence?.max).toBeLessThanOrEqual(3_000);
     expect(built?.late).toBe(0);

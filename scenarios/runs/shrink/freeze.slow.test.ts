@@ -32,7 +32,9 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
     const scenario = openScenario(name);
     for (const seed of SEEDS) {
       const generated = generateRun(scenario, seed);
-      const again = generateRun(freezeScenario(scenario, generated, 'log-matching'), seed);
+      // As in shrinking: without `shrunkWith`, a drawn fault would lengthen the limits once it is listed.
+      const shrunkWith = { property: 'log-matching' };
+      const again = generateRun({ ...freezeScenario(scenario, generated, 'log-matching'), shrunkWith }, seed);
       // The drawn timeouts are now stated, so properties no longer excuse them as drawn.
       const { skipped, ...plan } = generated.plan;
       expect(skipped === undefined || skipped.length > 0).toBe(true);

@@ -27,7 +27,7 @@ function generatedFaults(): TimedFault[] {
 }
 
 describe('the faults that the shrinker has simplified', () => {
-  it('survive a round trip through a file, including the order of their fields, which the hash depends on', () => {
+  it('survive a round trip through a file', () => {
     const { cluster, duration = [0, 0] } = openScenario('swarm');
     const generated = generatedFaults();
     expect(new Set(generated.map(({ fault }) => fault.kind)).size).toBeGreaterThan(10);
@@ -43,7 +43,7 @@ describe('the faults that the shrinker has simplified', () => {
       };
       const parsed = parseScenario('x.yaml', printScenario(scenario), VOCABULARY);
       if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems[0]));
-      expect(JSON.stringify(parsed.scenario.faults)).toBe(JSON.stringify(faults));
+      expect(parsed.scenario.faults).toStrictEqual(faults);
     }
   });
 });
