@@ -1,0 +1,408 @@
+name: eviction-forgets-the-last
+summary: a known bug
+seed: 38
+system: controllers
+cluster: { nodes: 5, spares: 2, config: { eviction: { after: 17.525294s, minVoters: 2 } } }
+network: { latency: 50ms..200ms }
+disk: { latency: 0s..10ms, groupCommit: true }
+clocks: { drift: 327ppm }
+workload: { clients: 1, rate: 0/s, keys: 1, attemptTimeout: 5s, backoff: 50ms..200ms, patience: 45s }
+duration: 5m58.492885s
+recovery: 0s
+faults:
+  - { at: 9.180507s, start: ctrl7 }
+  - { at: 9.528799s, join: { node: ctrl7, as: learner }, by: operator }
+  - { at: 11.241972s, pause: { node: "@leader", for: 1m19.472164s } }
+  - { at: 15.180741s, crash: "@leader", for: 57.860877s }
+  - { at: 35.154483s, demote: ctrl1, by: operator }
+  - { at: 50.106537s, crash: ctrl2, for: 580.175ms }
+  - { at: 1m5.409452s, partition: [ [ ctrl3, ctrl6, ctrl1 ], [ ctrl7, ctrl4, ctrl5, ctrl2 ] ], for: 2.890474s }
+  - { at: 1m19.853326s, join: { node: ctrl7 }, by: operator }
+  - { at: 1m27.552539s, crash: "@leader", for: 9.351775s }
+  - { at: 1m34.410662s, cut: { from: ctrl5, to: "@leader", for: 17.567591s } }
+  - { at: 1m53.787701s, pause: { node: ctrl3, for: 30.764667s } }
+  - { at: 2m48.843392s, partition: [ [ ctrl2, ctrl4, ctrl6 ], [ ctrl1, ctrl3, ctrl5, ctrl7 ] ], for: 1m6.289275s }
+  - { at: 3m21.977122s, crash: "@leader", for: 972.486ms }
+  - { at: 3m33.073405s, join: { node: ctrl1 }, by: operator }
+  - { at: 3m39.459276s, demote: ctrl6, by: operator }
+  - { at: 4m14.978342s, diskWipe: { node: ctrl3, for: 212.557ms } }
+  - { at: 4m14.978343s, diskWipe: { node: ctrl5, for: 875.577ms } }
+  - { at: 4m15.931217s, pause: { node: "@leader", for: 1m26.709684s } }
+  - { at: 4m16.223844s, join: { node: ctrl1 }, by: operator }
+  - { at: 4m16.398903s, crash: "@leader", for: 9.464458s }
+  - { at: 5m4.682588s, crash: "@leader", for: 28.047208s }
+  - { at: 5m39.840534s, partition: [ [ ctrl6, ctrl3, ctrl1 ], [ ctrl7, ctrl5, ctrl4 ] ], for: 51.616483s }
+  - { at: 5m40.278957s, crash: ctrl3, for: 57.221648s }
+requests:
+  - { at: 327.133ms, client: client1, get: { key: 2 } }
+  - { at: 791.89ms, client: client1, get: { key: 3 } }
+  - { at: 1.329033s, client: client1, put: { key: 1, value: 1000001 } }
+  - { at: 2.522958s, client: client1, get: { key: 1 } }
+  - { at: 3.465905s, client: client1, get: { key: 3 } }
+  - { at: 4.023665s, client: client1, get: { key: 3 } }
+  - { at: 5.103808s, client: client1, cas: { key: 4, value: 1000002 } }
+  - { at: 6.274434s, client: client1, get: { key: 2 } }
+  - { at: 8.105537s, client: client1, put: { key: 0, value: 1000003 } }
+  - { at: 8.7888s, client: client1, put: { key: 1, value: 1000004 } }
+  - { at: 9.144526s, client: client1, cas: { key: 2, value: 1000005 } }
+  - { at: 9.481749s, client: client1, put: { key: 4, value: 1000006 } }
+  - { at: 10.303402s, client: client1, get: { key: 2 } }
+  - { at: 11.556382s, client: client1, put: { key: 0, value: 1000007 } }
+  - { at: 12.152407s, client: client1, get: { key: 2 } }
+  - { at: 13.197804s, client: client1, put: { key: 1, value: 1000008 } }
+  - { at: 13.875929s, client: client1, get: { key: 4 } }
+  - { at: 14.144584s, client: client1, get: { key: 3 } }
+  - { at: 15.456106s, client: client1, get: { key: 0 } }
+  - { at: 17.071848s, client: client1, get: { key: 0 } }
+  - { at: 18.711502s, client: client1, put: { key: 3, value: 1000009 } }
+  - { at: 19.628873s, client: client1, put: { key: 1, value: 1000010 } }
+  - { at: 21.014693s, client: client1, put: { key: 4, value: 1000011 } }
+  - { at: 22.642401s, client: client1, get: { key: 4 } }
+  - { at: 23.63924s, client: client1, get: { key: 3 } }
+  - { at: 24.795075s, client: client1, put: { key: 2, value: 1000012 } }
+  - { at: 26.000418s, client: client1, get: { key: 3 } }
+  - { at: 26.706744s, client: client1, put: { key: 1, value: 1000013 } }
+  - { at: 27.078644s, client: client1, put: { key: 4, value: 1000014 } }
+  - { at: 27.202333s, client: client1, put: { key: 0, value: 1000015 } }
+  - { at: 27.357097s, client: client1, put: { key: 2, value: 1000016 } }
+  - { at: 28.990773s, client: client1, get: { key: 3 } }
+  - { at: 30.181685s, client: client1, get: { key: 3 } }
+  - { at: 30.386243s, client: client1, put: { key: 3, value: 1000017 } }
+  - { at: 31.785896s, client: client1, cas: { key: 3, expected: 1000017, value: 1000018 } }
+  - { at: 32.779425s, client: client1, get: { key: 0 } }
+  - { at: 33.421667s, client: client1, get: { key: 3 } }
+  - { at: 34.458134s, client: client1, get: { key: 0 } }
+  - { at: 35.560854s, client: client1, cas: { key: 0, expected: 1000015, value: 1000019 } }
+  - { at: 36.414681s, client: client1, put: { key: 3, value: 1000020 } }
+  - { at: 36.735105s, client: client1, put: { key: 4, value: 1000021 } }
+  - { at: 38.490464s, client: client1, get: { key: 0 } }
+  - { at: 39.346646s, client: client1, put: { key: 4, value: 1000022 } }
+  - { at: 39.967627s, client: client1, get: { key: 0 } }
+  - { at: 40.305156s, client: client1, get: { key: 4 } }
+  - { at: 41.124635s, client: client1, put: { key: 3, value: 1000023 } }
+  - { at: 42.191103s, client: client1, put: { key: 0, value: 1000024 } }
+  - { at: 42.81573s, client: client1, get: { key: 3 } }
+  - { at: 43.025231s, client: client1, get: { key: 4 } }
+  - { at: 44.297398s, client: client1, get: { key: 1 } }
+  - { at: 45.440278s, client: client1, get: { key: 2 } }
+  - { at: 47.089728s, client: client1, get: { key: 2 } }
+  - { at: 48.989465s, client: client1, put: { key: 2, value: 1000025 } }
+  - { at: 49.416689s, client: client1, put: { key: 1, value: 1000026 } }
+  - { at: 51.213299s, client: client1, get: { key: 1 } }
+  - { at: 51.961085s, client: client1, get: { key: 4 } }
+  - { at: 52.189328s, client: client1, get: { key: 0 } }
+  - { at: 52.960604s, client: client1, put: { key: 3, value: 1000027 } }
+  - { at: 54.549266s, client: client1, put: { key: 2, value: 1000028 } }
+  - { at: 55.110355s, client: client1, put: { key: 2, value: 1000029 } }
+  - { at: 55.775207s, client: client1, get: { key: 4 } }
+  - { at: 57.24724s, client: client1, put: { key: 1, value: 1000030 } }
+  - { at: 58.108671s, client: client1, cas: { key: 1, expected: 1000030, value: 1000031 } }
+  - { at: 58.550964s, client: client1, put: { key: 1, value: 1000032 } }
+  - { at: 59.377132s, client: client1, get: { key: 2 } }
+  - { at: 1m0.815407s, client: client1, put: { key: 0, value: 1000033 } }
+  - { at: 1m1.131372s, client: client1, get: { key: 3 } }
+  - { at: 1m2.250407s, client: client1, get: { key: 1 } }
+  - { at: 1m3.611854s, client: client1, get: { key: 2 } }
+  - { at: 1m4.022166s, client: client1, get: { key: 1 } }
+  - { at: 1m5.217797s, client: client1, put: { key: 3, value: 1000034 } }
+  - { at: 1m5.596613s, client: client1, put: { key: 3, value: 1000035 } }
+  - { at: 1m6.00237s, client: client1, get: { key: 1 } }
+  - { at: 1m7.610117s, client: client1, put: { key: 1, value: 1000036 } }
+  - { at: 1m8.446867s, client: client1, get: { key: 3 } }
+  - { at: 1m8.744328s, client: client1, get: { key: 3 } }
+  - { at: 1m9.068228s, client: client1, get: { key: 1 } }
+  - { at: 1m9.798779s, client: client1, get: { key: 3 } }
+  - { at: 1m10.778551s, client: client1, get: { key: 2 } }
+  - { at: 1m12.191817s, client: client1, get: { key: 2 } }
+  - { at: 1m12.842584s, client: client1, put: { key: 4, value: 1000037 } }
+  - { at: 1m13.498779s, client: client1, get: { key: 1 } }
+  - { at: 1m14.162186s, client: client1, get: { key: 0 } }
+  - { at: 1m16.003833s, client: client1, get: { key: 1 } }
+  - { at: 1m17.44677s, client: client1, get: { key: 1 } }
+  - { at: 1m18.889146s, client: client1, put: { key: 1, value: 1000038 } }
+  - { at: 1m19.615486s, client: client1, put: { key: 4, value: 1000039 } }
+  - { at: 1m20.174685s, client: client1, cas: { key: 3, expected: 1000035, value: 1000040 } }
+  - { at: 1m21.885965s, client: client1, get: { key: 3 } }
+  - { at: 1m22.362836s, client: client1, put: { key: 1, value: 1000041 } }
+  - { at: 1m23.05004s, client: client1, cas: { key: 4, expected: 1000039, value: 1000042 } }
+  - { at: 1m23.165177s, client: client1, cas: { key: 0, expected: 1000033, value: 1000043 } }
+  - { at: 1m24.659344s, client: client1, put: { key: 3, value: 1000044 } }
+  - { at: 1m24.964231s, client: client1, get: { key: 3 } }
+  - { at: 1m25.23986s, client: client1, put: { key: 0, value: 1000045 } }
+  - { at: 1m26.646896s, client: client1, put: { key: 1, value: 1000046 } }
+  - { at: 1m28.237774s, client: client1, get: { key: 4 } }
+  - { at: 1m29.020091s, client: client1, put: { key: 4, value: 1000047 } }
+  - { at: 1m30.59636s, client: client1, get: { key: 0 } }
+  - { at: 1m30.867282s, client: client1, cas: { key: 4, expected: 1000047, value: 1000048 } }
+  - { at: 1m32.17486s, client: client1, cas: { key: 1, expected: 1000046, value: 1000049 } }
+  - { at: 1m32.949658s, client: client1, put: { key: 1, value: 1000050 } }
+  - { at: 1m34.276677s, client: client1, put: { key: 1, value: 1000051 } }
+  - { at: 1m36.10713s, client: client1, put: { key: 2, value: 1000052 } }
+  - { at: 1m37.178925s, client: client1, get: { key: 3 } }
+  - { at: 1m38.951214s, client: client1, get: { key: 0 } }
+  - { at: 1m40.457695s, client: client1, put: { key: 3, value: 1000053 } }
+  - { at: 1m41.989099s, client: client1, put: { key: 2, value: 1000054 } }
+  - { at: 1m43.445915s, client: client1, put: { key: 3, value: 1000055 } }
+  - { at: 1m44.435202s, client: client1, get: { key: 1 } }
+  - { at: 1m45.965831s, client: client1, put: { key: 2, value: 1000056 } }
+  - { at: 1m47.031061s, client: client1, put: { key: 1, value: 1000057 } }
+  - { at: 1m48.812783s, client: client1, get: { key: 1 } }
+  - { at: 1m49.628205s, client: client1, cas: { key: 2, expected: 1000056, value: 1000058 } }
+  - { at: 1m50.684821s, client: client1, get: { key: 1 } }
+  - { at: 1m50.883281s, client: client1, put: { key: 2, value: 1000059 } }
+  - { at: 1m52.511333s, client: client1, put: { key: 2, value: 1000060 } }
+  - { at: 1m54.020117s, client: client1, get: { key: 1 } }
+  - { at: 1m54.797386s, client: client1, cas: { key: 0, expected: 1000045, value: 1000061 } }
+  - { at: 1m55.058018s, client: client1, get: { key: 0 } }
+  - { at: 1m56.64502s, client: client1, get: { key: 2 } }
+  - { at: 1m57.092679s, client: client1, cas: { key: 2, expected: 1000062, value: 1000062 } }
+  - { at: 1m58.887349s, client: client1, cas: { key: 2, value: 1000063 } }
+  - { at: 2m0.193488s, client: client1, put: { key: 3, value: 1000064 } }
+  - { at: 2m0.569321s, client: client1, put: { key: 1, value: 1000065 } }
+  - { at: 2m0.943702s, client: client1, get: { key: 1 } }
+  - { at: 2m1.435463s, client: client1, put: { key: 3, value: 1000066 } }
+  - { at: 2m3.098663s, client: client1, get: { key: 2 } }
+  - { at: 2m3.439196s, client: client1, get: { key: 2 } }
+  - { at: 2m5.307012s, client: client1, cas: { key: 0, value: 1000067 } }
+  - { at: 2m6.903267s, client: client1, put: { key: 4, value: 1000068 } }
+  - { at: 2m7.047352s, client: client1, put: { key: 4, value: 1000069 } }
+  - { at: 2m7.926565s, client: client1, get: { key: 4 } }
+  - { at: 2m8.877345s, client: client1, get: { key: 3 } }
+  - { at: 2m10.281373s, client: client1, get: { key: 3 } }
+  - { at: 2m12.09523s, client: client1, get: { key: 4 } }
+  - { at: 2m13.902345s, client: client1, cas: { key: 4, expected: 1000069, value: 1000070 } }
+  - { at: 2m14.394286s, client: client1, put: { key: 2, value: 1000071 } }
+  - { at: 2m15.391265s, client: client1, put: { key: 2, value: 1000072 } }
+  - { at: 2m15.734983s, client: client1, get: { key: 0 } }
+  - { at: 2m17.408922s, client: client1, put: { key: 3, value: 1000073 } }
+  - { at: 2m18.022019s, client: client1, put: { key: 2, value: 1000074 } }
+  - { at: 2m18.828117s, client: client1, put: { key: 4, value: 1000075 } }
+  - { at: 2m20.326467s, client: client1, put: { key: 0, value: 1000076 } }
+  - { at: 2m20.90375s, client: client1, cas: { key: 4, expected: 1000075, value: 1000077 } }
+  - { at: 2m21.054817s, client: client1, put: { key: 4, value: 1000078 } }
+  - { at: 2m21.311993s, client: client1, cas: { key: 4, expected: 1000078, value: 1000079 } }
+  - { at: 2m22.361347s, client: client1, put: { key: 3, value: 1000080 } }
+  - { at: 2m23.541904s, client: client1, get: { key: 2 } }
+  - { at: 2m24.477533s, client: client1, put: { key: 2, value: 1000081 } }
+  - { at: 2m25.77699s, client: client1, put: { key: 3, value: 1000082 } }
+  - { at: 2m26.182561s, client: client1, put: { key: 1, value: 1000083 } }
+  - { at: 2m26.755824s, client: client1, put: { key: 4, value: 1000084 } }
+  - { at: 2m28.030125s, client: client1, put: { key: 0, value: 1000085 } }
+  - { at: 2m29.066053s, client: client1, put: { key: 3, value: 1000086 } }
+  - { at: 2m30.398121s, client: client1, cas: { key: 2, expected: 1000081, value: 1000087 } }
+  - { at: 2m30.738033s, client: client1, get: { key: 2 } }
+  - { at: 2m31.90072s, client: client1, get: { key: 3 } }
+  - { at: 2m33.529154s, client: client1, cas: { key: 2, expected: 1000088, value: 1000088 } }
+  - { at: 2m35.089662s, client: client1, get: { key: 3 } }
+  - { at: 2m36.692826s, client: client1, put: { key: 0, value: 1000089 } }
+  - { at: 2m38.355326s, client: client1, put: { key: 4, value: 1000090 } }
+  - { at: 2m40.099724s, client: client1, get: { key: 2 } }
+  - { at: 2m41.719136s, client: client1, cas: { key: 4, value: 1000091 } }
+  - { at: 2m42.212811s, client: client1, get: { key: 0 } }
+  - { at: 2m42.60084s, client: client1, get: { key: 0 } }
+  - { at: 2m42.96016s, client: client1, cas: { key: 0, expected: 1000089, value: 1000092 } }
+  - { at: 2m44.309965s, client: client1, put: { key: 1, value: 1000093 } }
+  - { at: 2m44.641883s, client: client1, get: { key: 3 } }
+  - { at: 2m44.844342s, client: client1, put: { key: 0, value: 1000094 } }
+  - { at: 2m45.130136s, client: client1, get: { key: 1 } }
+  - { at: 2m46.669144s, client: client1, cas: { key: 4, expected: 1000091, value: 1000095 } }
+  - { at: 2m48.486354s, client: client1, put: { key: 0, value: 1000096 } }
+  - { at: 2m49.740711s, client: client1, cas: { key: 0, expected: 1000096, value: 1000097 } }
+  - { at: 2m49.850132s, client: client1, cas: { key: 0, expected: 1000097, value: 1000098 } }
+  - { at: 2m50.11989s, client: client1, cas: { key: 0, expected: 1000098, value: 1000099 } }
+  - { at: 2m50.563027s, client: client1, put: { key: 3, value: 1000100 } }
+  - { at: 2m52.420598s, client: client1, cas: { key: 0, expected: 1000099, value: 1000101 } }
+  - { at: 2m54.283518s, client: client1, put: { key: 4, value: 1000102 } }
+  - { at: 2m55.716921s, client: client1, put: { key: 2, value: 1000103 } }
+  - { at: 2m57.326534s, client: client1, cas: { key: 0, expected: 1000101, value: 1000104 } }
+  - { at: 2m57.684443s, client: client1, get: { key: 3 } }
+  - { at: 2m57.831718s, client: client1, get: { key: 3 } }
+  - { at: 2m58.262085s, client: client1, get: { key: 0 } }
+  - { at: 3m0.134121s, client: client1, get: { key: 1 } }
+  - { at: 3m1.12715s, client: client1, cas: { key: 1, expected: 1000093, value: 1000105 } }
+  - { at: 3m2.172431s, client: client1, get: { key: 3 } }
+  - { at: 3m3.724878s, client: client1, get: { key: 1 } }
+  - { at: 3m4.04224s, client: client1, get: { key: 3 } }
+  - { at: 3m5.720264s, client: client1, get: { key: 1 } }
+  - { at: 3m6.563124s, client: client1, cas: { key: 2, expected: 1000103, value: 1000106 } }
+  - { at: 3m7.434618s, client: client1, put: { key: 3, value: 1000107 } }
+  - { at: 3m7.629146s, client: client1, get: { key: 2 } }
+  - { at: 3m9.264884s, client: client1, put: { key: 1, value: 1000108 } }
+  - { at: 3m10.881442s, client: client1, put: { key: 4, value: 1000109 } }
+  - { at: 3m11.634165s, client: client1, put: { key: 0, value: 1000110 } }
+  - { at: 3m12.210039s, client: client1, put: { key: 0, value: 1000111 } }
+  - { at: 3m13.277803s, client: client1, get: { key: 2 } }
+  - { at: 3m14.495932s, client: client1, put: { key: 4, value: 1000112 } }
+  - { at: 3m15.032263s, client: client1, get: { key: 2 } }
+  - { at: 3m16.745255s, client: client1, get: { key: 4 } }
+  - { at: 3m17.689396s, client: client1, put: { key: 0, value: 1000113 } }
+  - { at: 3m19.273837s, client: client1, put: { key: 2, value: 1000114 } }
+  - { at: 3m20.604906s, client: client1, put: { key: 1, value: 1000115 } }
+  - { at: 3m21.676797s, client: client1, put: { key: 4, value: 1000116 } }
+  - { at: 3m21.864399s, client: client1, get: { key: 3 } }
+  - { at: 3m22.729683s, client: client1, get: { key: 0 } }
+  - { at: 3m24.463063s, client: client1, cas: { key: 2, expected: 1000117, value: 1000117 } }
+  - { at: 3m26.181046s, client: client1, put: { key: 4, value: 1000118 } }
+  - { at: 3m26.558616s, client: client1, cas: { key: 0, expected: 1000113, value: 1000119 } }
+  - { at: 3m27.746263s, client: client1, get: { key: 3 } }
+  - { at: 3m28.735548s, client: client1, get: { key: 4 } }
+  - { at: 3m29.07272s, client: client1, put: { key: 3, value: 1000120 } }
+  - { at: 3m30.379716s, client: client1, get: { key: 2 } }
+  - { at: 3m31.822676s, client: client1, put: { key: 1, value: 1000121 } }
+  - { at: 3m33.715397s, client: client1, cas: { key: 1, expected: 1000121, value: 1000122 } }
+  - { at: 3m33.996029s, client: client1, put: { key: 2, value: 1000123 } }
+  - { at: 3m34.393674s, client: client1, cas: { key: 3, value: 1000124 } }
+  - { at: 3m34.524821s, client: client1, get: { key: 0 } }
+  - { at: 3m35.925918s, client: client1, put: { key: 1, value: 1000125 } }
+  - { at: 3m37.612201s, client: client1, cas: { key: 1, expected: 1000125, value: 1000126 } }
+  - { at: 3m38.516057s, client: client1, get: { key: 3 } }
+  - { at: 3m39.107457s, client: client1, put: { key: 0, value: 1000127 } }
+  - { at: 3m40.707575s, client: client1, get: { key: 4 } }
+  - { at: 3m41.878988s, client: client1, put: { key: 4, value: 1000128 } }
+  - { at: 3m43.232934s, client: client1, get: { key: 3 } }
+  - { at: 3m44.218478s, client: client1, get: { key: 4 } }
+  - { at: 3m45.57227s, client: client1, get: { key: 2 } }
+  - { at: 3m47.435879s, client: client1, put: { key: 0, value: 1000129 } }
+  - { at: 3m48.154217s, client: client1, cas: { key: 1, expected: 1000126, value: 1000130 } }
+  - { at: 3m49.019818s, client: client1, get: { key: 2 } }
+  - { at: 3m49.551671s, client: client1, get: { key: 0 } }
+  - { at: 3m51.4369s, client: client1, cas: { key: 0, expected: 1000129, value: 1000131 } }
+  - { at: 3m52.883496s, client: client1, cas: { key: 1, expected: 1000132, value: 1000132 } }
+  - { at: 3m53.831995s, client: client1, get: { key: 4 } }
+  - { at: 3m55.396301s, client: client1, get: { key: 3 } }
+  - { at: 3m56.01272s, client: client1, put: { key: 4, value: 1000133 } }
+  - { at: 3m57.735883s, client: client1, put: { key: 1, value: 1000134 } }
+  - { at: 3m58.640151s, client: client1, put: { key: 3, value: 1000135 } }
+  - { at: 3m59.022063s, client: client1, cas: { key: 4, expected: 1000133, value: 1000136 } }
+  - { at: 4m0.323511s, client: client1, get: { key: 3 } }
+  - { at: 4m0.922988s, client: client1, get: { key: 0 } }
+  - { at: 4m2.435465s, client: client1, put: { key: 0, value: 1000137 } }
+  - { at: 4m4.02831s, client: client1, put: { key: 4, value: 1000138 } }
+  - { at: 4m5.888031s, client: client1, put: { key: 3, value: 1000139 } }
+  - { at: 4m6.209438s, client: client1, cas: { key: 0, value: 1000140 } }
+  - { at: 4m6.61708s, client: client1, put: { key: 1, value: 1000141 } }
+  - { at: 4m7.011335s, client: client1, cas: { key: 2, value: 1000142 } }
+  - { at: 4m8.12979s, client: client1, cas: { key: 0, value: 1000143 } }
+  - { at: 4m8.395099s, client: client1, put: { key: 0, value: 1000144 } }
+  - { at: 4m9.12591s, client: client1, cas: { key: 0, expected: 1000144, value: 1000145 } }
+  - { at: 4m10.446838s, client: client1, get: { key: 2 } }
+  - { at: 4m11.672919s, client: client1, put: { key: 1, value: 1000146 } }
+  - { at: 4m12.305494s, client: client1, get: { key: 2 } }
+  - { at: 4m12.55157s, client: client1, put: { key: 3, value: 1000147 } }
+  - { at: 4m12.654409s, client: client1, put: { key: 1, value: 1000148 } }
+  - { at: 4m14.082267s, client: client1, put: { key: 1, value: 1000149 } }
+  - { at: 4m14.833457s, client: client1, cas: { key: 2, expected: 1000142, value: 1000150 } }
+  - { at: 4m15.31614s, client: client1, get: { key: 0 } }
+  - { at: 4m16.423471s, client: client1, put: { key: 4, value: 1000151 } }
+  - { at: 4m17.778871s, client: client1, cas: { key: 3, value: 1000152 } }
+  - { at: 4m18.411311s, client: client1, get: { key: 1 } }
+  - { at: 4m19.321992s, client: client1, put: { key: 4, value: 1000153 } }
+  - { at: 4m19.966858s, client: client1, put: { key: 1, value: 1000154 } }
+  - { at: 4m21.865568s, client: client1, put: { key: 1, value: 1000155 } }
+  - { at: 4m22.216167s, client: client1, put: { key: 1, value: 1000156 } }
+  - { at: 4m22.687766s, client: client1, put: { key: 0, value: 1000157 } }
+  - { at: 4m23.194765s, client: client1, cas: { key: 3, expected: 1000152, value: 1000158 } }
+  - { at: 4m24.386165s, client: client1, cas: { key: 1, expected: 1000156, value: 1000159 } }
+  - { at: 4m26.018639s, client: client1, put: { key: 0, value: 1000160 } }
+  - { at: 4m27.765675s, client: client1, get: { key: 4 } }
+  - { at: 4m29.229759s, client: client1, put: { key: 3, value: 1000161 } }
+  - { at: 4m30.932438s, client: client1, put: { key: 2, value: 1000162 } }
+  - { at: 4m32.826956s, client: client1, put: { key: 1, value: 1000163 } }
+  - { at: 4m33.206463s, client: client1, get: { key: 0 } }
+  - { at: 4m33.691992s, client: client1, put: { key: 4, value: 1000164 } }
+  - { at: 4m35.343871s, client: client1, get: { key: 2 } }
+  - { at: 4m36.652527s, client: client1, put: { key: 0, value: 1000165 } }
+  - { at: 4m37.269179s, client: client1, get: { key: 3 } }
+  - { at: 4m37.395287s, client: client1, get: { key: 1 } }
+  - { at: 4m38.077116s, client: client1, get: { key: 0 } }
+  - { at: 4m39.023678s, client: client1, get: { key: 0 } }
+  - { at: 4m40.345145s, client: client1, get: { key: 0 } }
+  - { at: 4m41.739072s, client: client1, get: { key: 3 } }
+  - { at: 4m42.143034s, client: client1, put: { key: 0, value: 1000166 } }
+  - { at: 4m42.533807s, client: client1, put: { key: 2, value: 1000167 } }
+  - { at: 4m44.224093s, client: client1, put: { key: 4, value: 1000168 } }
+  - { at: 4m44.65713s, client: client1, get: { key: 1 } }
+  - { at: 4m45.219497s, client: client1, get: { key: 1 } }
+  - { at: 4m45.857681s, client: client1, cas: { key: 4, expected: 1000168, value: 1000169 } }
+  - { at: 4m46.653978s, client: client1, get: { key: 0 } }
+  - { at: 4m47.719032s, client: client1, cas: { key: 0, expected: 1000166, value: 1000170 } }
+  - { at: 4m49.118736s, client: client1, put: { key: 2, value: 1000171 } }
+  - { at: 4m50.384203s, client: client1, cas: { key: 3, value: 1000172 } }
+  - { at: 4m52.036462s, client: client1, get: { key: 4 } }
+  - { at: 4m52.798603s, client: client1, cas: { key: 1, value: 1000173 } }
+  - { at: 4m53.723834s, client: client1, put: { key: 1, value: 1000174 } }
+  - { at: 4m54.1397s, client: client1, put: { key: 3, value: 1000175 } }
+  - { at: 4m55.58821s, client: client1, get: { key: 4 } }
+  - { at: 4m55.856269s, client: client1, get: { key: 1 } }
+  - { at: 4m56.137766s, client: client1, put: { key: 2, value: 1000176 } }
+  - { at: 4m56.405499s, client: client1, put: { key: 2, value: 1000177 } }
+  - { at: 4m56.505637s, client: client1, put: { key: 2, value: 1000178 } }
+  - { at: 4m56.963919s, client: client1, get: { key: 1 } }
+  - { at: 4m58.235203s, client: client1, put: { key: 4, value: 1000179 } }
+  - { at: 4m58.761059s, client: client1, cas: { key: 4, value: 1000180 } }
+  - { at: 4m59.326977s, client: client1, get: { key: 1 } }
+  - { at: 5m1.104374s, client: client1, put: { key: 4, value: 1000181 } }
+  - { at: 5m1.280309s, client: client1, put: { key: 4, value: 1000182 } }
+  - { at: 5m2.492508s, client: client1, get: { key: 4 } }
+  - { at: 5m3.615295s, client: client1, get: { key: 2 } }
+  - { at: 5m3.875489s, client: client1, put: { key: 3, value: 1000183 } }
+  - { at: 5m4.666271s, client: client1, put: { key: 3, value: 1000184 } }
+  - { at: 5m5.91249s, client: client1, get: { key: 2 } }
+  - { at: 5m6.014915s, client: client1, put: { key: 0, value: 1000185 } }
+  - { at: 5m7.587842s, client: client1, put: { key: 4, value: 1000186 } }
+  - { at: 5m9.461261s, client: client1, get: { key: 1 } }
+  - { at: 5m10.998759s, client: client1, get: { key: 4 } }
+  - { at: 5m12.516515s, client: client1, cas: { key: 4, value: 1000187 } }
+  - { at: 5m13.935173s, client: client1, get: { key: 0 } }
+  - { at: 5m14.294597s, client: client1, get: { key: 0 } }
+  - { at: 5m14.911317s, client: client1, get: { key: 2 } }
+  - { at: 5m15.466531s, client: client1, put: { key: 1, value: 1000188 } }
+  - { at: 5m15.570451s, client: client1, cas: { key: 3, expected: 1000184, value: 1000189 } }
+  - { at: 5m17.217408s, client: client1, get: { key: 3 } }
+  - { at: 5m17.793292s, client: client1, put: { key: 1, value: 1000190 } }
+  - { at: 5m18.643255s, client: client1, get: { key: 0 } }
+  - { at: 5m18.844426s, client: client1, put: { key: 0, value: 1000191 } }
+  - { at: 5m19.406328s, client: client1, put: { key: 3, value: 1000192 } }
+  - { at: 5m19.624192s, client: client1, put: { key: 0, value: 1000193 } }
+  - { at: 5m20.882592s, client: client1, put: { key: 3, value: 1000194 } }
+  - { at: 5m21.839009s, client: client1, put: { key: 1, value: 1000195 } }
+  - { at: 5m23.117011s, client: client1, cas: { key: 1, expected: 1000195, value: 1000196 } }
+  - { at: 5m24.490184s, client: client1, get: { key: 0 } }
+  - { at: 5m26.124413s, client: client1, put: { key: 1, value: 1000197 } }
+  - { at: 5m27.051312s, client: client1, cas: { key: 0, expected: 1000193, value: 1000198 } }
+  - { at: 5m27.546408s, client: client1, put: { key: 0, value: 1000199 } }
+  - { at: 5m28.554421s, client: client1, get: { key: 0 } }
+  - { at: 5m29.803322s, client: client1, get: { key: 3 } }
+  - { at: 5m31.2811s, client: client1, put: { key: 2, value: 1000200 } }
+  - { at: 5m31.668385s, client: client1, put: { key: 2, value: 1000201 } }
+  - { at: 5m32.752568s, client: client1, put: { key: 4, value: 1000202 } }
+  - { at: 5m33.685722s, client: client1, put: { key: 4, value: 1000203 } }
+  - { at: 5m35.428262s, client: client1, cas: { key: 2, expected: 1000204, value: 1000204 } }
+  - { at: 5m35.957217s, client: client1, put: { key: 0, value: 1000205 } }
+  - { at: 5m36.491814s, client: client1, put: { key: 1, value: 1000206 } }
+  - { at: 5m36.696507s, client: client1, get: { key: 2 } }
+  - { at: 5m36.900637s, client: client1, put: { key: 4, value: 1000207 } }
+  - { at: 5m38.492655s, client: client1, put: { key: 4, value: 1000208 } }
+  - { at: 5m38.803852s, client: client1, put: { key: 0, value: 1000209 } }
+  - { at: 5m39.436323s, client: client1, put: { key: 2, value: 1000210 } }
+  - { at: 5m39.824216s, client: client1, get: { key: 3 } }
+  - { at: 5m40.352261s, client: client1, get: { key: 4 } }
+  - { at: 5m41.951078s, client: client1, get: { key: 1 } }
+  - { at: 5m42.360056s, client: client1, get: { key: 1 } }
+  - { at: 5m42.986405s, client: client1, put: { key: 4, value: 1000211 } }
+  - { at: 5m44.48787s, client: client1, cas: { key: 4, expected: 1000211, value: 1000212 } }
+  - { at: 5m44.860648s, client: client1, get: { key: 4 } }
+  - { at: 5m46.100492s, client: client1, put: { key: 1, value: 1000213 } }
+  - { at: 5m46.595133s, client: client1, put: { key: 4, value: 1000214 } }
+  - { at: 5m47.466295s, client: client1, put: { key: 2, value: 1000215 } }
+  - { at: 5m47.87256s, client: client1, cas: { key: 2, expected: 1000215, value: 1000216 } }
+  - { at: 5m48.871417s, client: client1, cas: { key: 2, value: 1000217 } }
+  - { at: 5m50.630138s, client: client1, get: { key: 2 } }
+  - { at: 5m51.48074s, client: client1, get: { key: 2 } }
+  - { at: 5m52.1536s, client: client1, cas: { key: 1, value: 1000218 } }
+  - { at: 5m53.858129s, client: client1, get: { key: 1 } }
+  - { at: 5m55.058166s, client: client1, get: { key: 2 } }
+  - { at: 5m55.673131s, client: client1, put: { key: 0, value: 1000219 } }
+  - { at: 5m57.489269s, client: client1, get: { key: 0 } }
+  - { at: 5m57.683472s, client: client1, cas: { key: 1, expected: 1000218, value: 1000220 } }
+properties: [ eviction-keeps-quorum ]
