@@ -141,7 +141,9 @@ describe('the launched command', () => {
       return { ...rest, failures };
     };
     const alone = await launched([...argv, '--jobs', '1']);
-    const trace = (): string => readFileSync(join(directory, 'reports/out/chaos-2/trace.jsonl'), 'utf8');
+    const [first] = campaignDocumentSchema.parse(JSON.parse(alone.stdout)).failures;
+    const trace = (): string =>
+      readFileSync(join(directory, `reports/out/chaos-${first?.seed}/trace.jsonl`), 'utf8');
     const [files, traced] = [readdirSync(join(directory, 'reports/out')), trace()];
     rmSync(join(directory, 'reports'), { recursive: true });
     const many = await launched([...argv, '--jobs', '2']);

@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { propertiesOf, readMutants } from '../../runner/backend/mutant-catalogue.ts';
-import { FAMILIES } from '../../scenarios/mutants/families.ts';
+import { propertiesOf } from '../../runner/backend/mutant-catalogue.ts';
 import { ALL_PROPERTIES } from '../../scenarios/system/known-properties.ts';
 import { ROOT } from '../bundle/bundle.mjs';
 import { mutatedSources } from '../bundle/mutate.mjs';
+import { BUGS, storedFailure } from '../known-bugs/testing/stored-scenario.ts';
 
 /** A change of `core/`, and where to search for its failure. */
 export interface Bug {
@@ -15,6 +15,8 @@ export interface Bug {
   /** The changed files with their new contents, by path from the root. */
   readonly sources: ReadonlyMap<string, string>;
   readonly scenario: string;
+  /** The value of `--seeds`. */
+  readonly seeds: string;
   /** The value of `--properties`. Null selects those of the scenario. */
   readonly properties: string | null;
 }
@@ -27,19 +29,20 @@ export function categoryOf(property: string): Category {
   return ALL_PROPERTIES.find(({ id }) => id === property)?.kind === 'eventually' ? 'liveness' : 'safety';
 }
 
-/** Returns the known bugs that name a property of a category, each with only those properties, in an order that the seed decides. */
-export function knownBugs(category: Category, seed: string): readonly Bug[] {
-  const positionOf = ({ name }: Bug): string => createHash('sha256').update(`${seed} ${name}`).digest('hex');
-  return readMutants(join(ROOT, 'scenarios/mutants'), FAMILIES)
-    .flatMap((mutant) => {
-      const { id: name, scenario } = mutant;
-      const ids = (propertiesOf(mutant) ?? []).filter((id) => categoryOf(id) === category);
-      const sources = mutatedSources(name);
-      return ids.length === 0 || sources === null
-        ? []
-        : [{ name, sources, scenario, properties: ids.join() }];
-    })
-    .sort((a, b) => (positionOf(a) < positionOf(b) ? -1 : 1));
+/**
+ * Returns the known bugs of a category, in an order that `order` decides. With `seeds`, those search each bug's own scenario
+ * for the properties of the category that it names. Without, each has its stored scenario.
+ */
+export function knownBugs(category: Category, order: string, seeds: string | undefined): readonly Bug[] {
+  const positionOf = ({ name }: Bug): string => createHash('sha256').update(`${order} ${name}`).digest('hex');
+  return BUGS.flatMap((mutant) => {
+    const { id: name, scenario } = mutant;
+    const search = seeds === undefined ? storedFailure(name) : { scenario, seeds };
+    const named = 'property' in search ? [search.property] : (propertiesOf(mutant) ?? []);
+    const ids = named.filter((id) => categoryOf(id) === category);
+    const sources = mutatedSources(name);
+    return ids.length === 0 || sources === null ? [] : [{ ...search, name, sources, properties: ids.join() }];
+  }).sort((a, b) => (positionOf(a) < positionOf(b) ? -1 : 1));
 }
 
 /**
@@ -47,7 +50,7 @@ export function knownBugs(category: Category, seed: string): readonly Bug[] {
  *
  * @throws {Error} if the patch does not apply, or changes a file outside `core/`
  */
-export function bugOfPatch(file: string, search: Pick<Bug, 'scenario' | 'properties'>): Bug {
+export function bugOfPatch(file: string, search: Pick<Bug, 'scenario' | 'seeds' | 'properties'>): Bug {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-patch-'));
   const apply = (...options: string[]): string =>
     execFileSync('git', ['apply', ...options, resolve(file)], { cwd: folder, encoding: 'utf8' });

@@ -20,20 +20,13 @@ export interface ShownFailure {
   readonly output: string;
 }
 
-/** How the failure of a bug is searched for. */
-export interface Search {
-  /** The value of `--seeds`. */
-  readonly seeds: string;
-  readonly shrinks: boolean;
-}
-
 /**
  * Runs a campaign with a bug until a seed fails. Returns null if none does. The command gets only the changed code, and
  * neither the name of the bug nor its patch.
  *
  * @throws {Error} if the command ends without a verdict
  */
-export async function firstFailure(bug: Bug, { seeds, shrinks }: Search): Promise<ShownFailure | null> {
+export async function firstFailure(bug: Bug, shrinks: boolean): Promise<ShownFailure | null> {
   const ordinary = fileURLToPath(await bundleOf('sim'));
   const out = mkdtempSync(join(tmpdir(), 'lockstep-score-'));
   const file = join(ROOT, 'build', `${basename(out)}.mjs`);
@@ -45,7 +38,7 @@ export async function firstFailure(bug: Bug, { seeds, shrinks }: Search): Promis
         file,
         ...scenarioOption(bug.scenario),
         '--seeds',
-        seeds,
+        bug.seeds,
         '--until-failure',
         '--jobs',
         '1',

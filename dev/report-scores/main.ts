@@ -14,8 +14,8 @@ import type { Score } from './score.ts';
 const CATEGORIES = ['liveness', 'safety'] as const;
 
 /**
- * The least shares of the known bugs' screens that name the changed file, and the changed function. They lie below the figures
- * in docs/evidence.md: by about two screens for liveness, and for safety by as much as its thirds can differ.
+ * The least shares of the known bugs' screens that name the changed file, and the changed function. They apply to searches with
+ * `--seeds`, and lie a little below the figures in docs/evidence.md.
  */
 const FLOORS: Readonly<Record<Category, { readonly file: number; readonly function: number }>> = {
   liveness: { file: 0.43, function: 0.14 },
@@ -32,11 +32,13 @@ const command = new Command('score-reports')
   )
   .option('--scenario <name>', 'the scenario for the patches', 'chaos')
   .option('--properties <selection>', 'the properties for the patches', 'not conformance')
-  .option('--seeds <range>', 'the seeds that may find each bug', '1..5')
+  .option(
+    '--seeds <range>',
+    'the seeds that may find each bug. Default: 1..5 for a patch, and the stored scenario for a known bug',
+  )
   .addOption(new Option('--category <name>', 'only the known bugs of one category').choices(CATEGORIES))
   .option('--count <number>', 'a sample of this many known bugs of each category', positive)
   .option('--seed <text>', 'decides the sample', '1')
-  .addOption(new Option('--part <number>', 'only this third of the known bugs').choices(['1', '2', '3']))
   .option('--only <id...>', 'only these known bugs')
   .option('--shrink', 'scores the screen of the shrunk run')
   .option('--print', 'prints each screen')
@@ -45,28 +47,27 @@ const command = new Command('score-reports')
 const options = command.opts<{
   scenario: string;
   properties: string;
-  seeds: string;
+  seeds?: string;
   category?: Category;
   count?: number;
   seed: string;
-  part?: string;
   only?: string[];
   shrink?: true;
   print?: true;
   jobs: number;
 }>();
 
-const { scenario, properties } = options;
+const { scenario, seeds, properties } = options;
 const bugs: readonly Bug[] =
   command.args.length > 0
-    ? command.args.map((file) => bugOfPatch(file, { scenario, properties }))
+    ? command.args.map((file) => bugOfPatch(file, { scenario, seeds: seeds ?? '1..5', properties }))
     : CATEGORIES.filter((category) => category === (options.category ?? category)).flatMap((category) =>
-        knownBugs(category, options.seed)
+        knownBugs(category, options.seed, seeds)
           .filter(({ name }) => options.only?.includes(name) ?? true)
-          .filter((_, at) => options.part === undefined || (at % 3) + 1 === Number(options.part))
           .slice(0, options.count),
       );
 
+const isStored = command.args.length === 0 && seeds === undefined;
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const scores: Record<Category, Score[]> = { liveness: [], safety: [] };
 const pending = bugs.values();
@@ -75,7 +76,7 @@ await Promise.all(
     for (const bug of pending) {
       let failure: ShownFailure | null;
       try {
-        failure = await firstFailure(bug, { seeds: options.seeds, shrinks: options.shrink === true });
+        failure = await firstFailure(bug, options.shrink === true);
       } catch (error) {
         // The other bugs are still scored, so that one run shows all that is wrong.
         print(`${bug.name}: NO REPORT. ${String(error)}`);
@@ -83,7 +84,8 @@ await Promise.all(
         continue;
       }
       if (failure === null) {
-        print(`${bug.name}: no seed of ${options.seeds} fails`);
+        print(`${bug.name}: no seed of ${bug.seeds} fails`);
+        if (isStored) process.exitCode = 1;
         continue;
       }
       const score = scoreOf(bug, failure);
@@ -109,6 +111,7 @@ for (const category of CATEGORIES) {
   const floor = FLOORS[category];
   const isLow =
     command.args.length === 0 &&
+    !isStored &&
     all.length >= MIN_SCREENS &&
     (files.length < floor.file * all.length || functions.length < floor.function * all.length);
   if (isLow) print(`${category}: below the floors of ${100 * floor.file} % and ${100 * floor.function} %`);

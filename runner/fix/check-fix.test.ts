@@ -85,3 +85,10 @@ it('only the nearby runs that decide the property count towards the number that 
   const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });
   expect(text).toMatch(/not reproduced in 6 nearby runs.* 4 did not decide p.*--nearby 9,/);
 });
+
+it.each([
+  ['no nearby run failed before it either', { failures: 0, runs: 20 }],
+  ['too few runs decided p for so rare a failure', { failures: 1, runs: 20 }],
+])('six nearby runs that pass leave a fix undecided if %s', async (reason, before) => {
+  expect(await textOf(held, before)).toContain(`because ${reason}`);
+});

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
+import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../cli/launch.mjs', import.meta.url));
@@ -17,7 +17,9 @@ it(
       const options = { cwd: sandbox.directory, encoding: 'utf8' } as const;
       return spawnSync(process.execPath, [LAUNCHER, 'sim', ...argv, ...BUG], options);
     };
-    const first = sim('--seed', '1', '--jobs', '2', '--json');
+    const search = sim('--until-failure', '--no-shrink', '--jobs', '1', '--json');
+    const [failure] = campaignDocumentSchema.parse(JSON.parse(search.stdout)).failures;
+    const first = sim('--seed', String(failure?.seed), '--jobs', '2', '--json');
     expect(first.stderr).not.toContain('continues in one thread');
     const found = runDocumentSchema.parse(JSON.parse(first.stdout));
     const { shrunk } = found;

@@ -45,7 +45,7 @@ export async function expectQuietPass(folder: string, scenario: string): Promise
 }
 
 /** Runs the test of a kept scenario with `requireComplete`. Returns why it fails, or null. */
-export function problemOfTest(folder: string, scenario: string): ReturnType<typeof runGate> {
+function problemOfTest(folder: string, scenario: string): ReturnType<typeof runGate> {
   const overrides = { replay: null, seed: null, runs: null, shard: null };
   const location = { file: 'kept.test.ts', test: 'kept' };
   return runGate(join(folder, scenario), { runs: 1, requireComplete: true }, overrides, location);

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parse } from 'yaml';
 import { propertiesOf, readMutants } from '../../../runner/backend/mutant-catalogue.ts';
 import type { Mutant } from '../../../runner/backend/mutant-catalogue.ts';
 import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
@@ -39,6 +40,19 @@ export function storedPath(bug: string): string {
 /** Returns the text of a known bug's stored scenario, which is empty if it has none. */
 export function storedText(bug: string): string {
   return existsSync(storedPath(bug)) ? readFileSync(storedPath(bug), 'utf8') : '';
+}
+
+/** Returns the values of `--scenario` and `--seeds` with which a known bug fails at once, and the property that it violates. */
+export function storedFailure(bug: string): {
+  readonly scenario: string;
+  readonly seeds: string;
+  readonly property: string;
+} {
+  const { seed, properties } = parse(readFileSync(storedPath(bug), 'utf8')) as {
+    seed: number;
+    properties: [string];
+  };
+  return { scenario: storedPath(bug), seeds: `${seed}..${seed}`, property: properties[0] };
 }
 
 /** Returns why a scenario's text does not show a known bug, or null if it fails with the bug and passes without it. */
