@@ -8,8 +8,10 @@ import { runQueue } from './queue.mjs';
 
 /*
  * .ci/run            installs, and runs the jobs of the gate
- * .ci/run JOB…       only these; `install` is one of them, and `fresh` stands for all `fresh-*`
+ * .ci/run JOB…       only these; `install` is one of them, and `libraries` stands for all `libraries-*`
  * .ci/run --long     installs, and runs the gate and all long jobs
+ * .ci/run --affected [REF] [--list]
+ *                    installs, and runs the long jobs that the changes since REF can reach. Default: HEAD
  * .ci/run --list     what each job covers; with --json, for the nightly workflow
  *
  * This script runs before `npm ci`, so it must not import a package. Its last line of output counts tasks and tests.
@@ -22,6 +24,7 @@ const JOBS = [...GATE, ...LONG];
 
 const args = process.argv.slice(2);
 if (args[0] === '--list') list(args[1] === '--json');
+else if (args[0] === '--affected') await runAffected(args.slice(1));
 else if (args.length === 0) await run(GATE, true);
 else if (args.length === 1 && args[0] === '--long') await run(JOBS, true);
 else await run(selected(args.filter((name) => name !== INSTALL.name)), args.includes(INSTALL.name));
@@ -34,6 +37,14 @@ function list(asJson) {
   const names = (/** @type {readonly Job[]} */ jobs) => jobs.map(({ name }) => name);
   if (asJson) print(JSON.stringify({ gate: names(GATE), long: names(LONG) }));
   else print('The gate:', ...lines([INSTALL, ...GATE]), '', 'Long jobs:', ...lines(LONG));
+}
+
+/** @param {readonly string[]} options */
+async function runAffected(options) {
+  const [ref = 'HEAD'] = options.filter((option) => option !== '--list');
+  const names = (await import('./affected.mjs')).jobsAffectedSince(ref);
+  print(`${names.length} of ${LONG.length} long jobs are affected`, ...names.map((name) => `  ${name}`));
+  if (names.length > 0 && !options.includes('--list')) await run(selected(names), true);
 }
 
 /** @param {readonly string[]} names of jobs, or of groups of them */

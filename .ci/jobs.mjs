@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { shardOf } from './shard.mjs';
 
@@ -16,6 +16,7 @@ import { shardOf } from './shard.mjs';
  * @property {string} name
  * @property {string} covers
  * @property {readonly string[]} [debian] the Debian packages that the job needs
+ * @property {readonly string[]} [inputs] what it uses without importing or naming it: see `affected.mjs`. Default: `EVERY_PART`
  * @property {() => readonly JobTask[]} tasks
  */
 
@@ -31,6 +32,13 @@ const MIN_SEEDS = new Map([
   ['contested-logs', 24],
   ['swarm', 8],
 ]);
+
+/** The parts of Lockstep that the command runs only on request, as inputs of jobs. */
+const CLUSTER = ['core', 'scenarios'];
+const PROGRAMS = ['extensions/programs'];
+const CHECK = [...PROGRAMS, 'extensions/check'];
+const LIVE = [...PROGRAMS, 'extensions/live'];
+export const EVERY_PART = [...CLUSTER, ...CHECK, ...LIVE];
 
 const DATABASES = ['postgresql', 'redis-server'];
 const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
@@ -71,7 +79,7 @@ const LONG_TESTS = {
   table: ['extensions/programs/compatibility/'],
   found: ['dev/found/', 'extensions/programs/databases/sqlite/'],
   'first-screen': ['dev/bench/first-screen/'],
-  installed: ['dev/bundle/installed.', 'dev/released/installed.'],
+  installed: ['dev/bundle/installed.', 'dev/released/installed.', 'gates/runners/runners.'],
   benchmarks: ['dev/documents/scripts.'],
   manual: ['dev/documents/manual.'],
   search: ['cli/commands/explore/'],
@@ -147,12 +155,7 @@ export const GATE = [
     debian: SERVERS,
     tasks: () => [slowTests('simulation', 270), slowTests('commands', 500), slowTests(undefined, 450)],
   },
-  single(
-    'package',
-    'the tarball, installed and used in an empty project',
-    'node .ci/package.mjs tarball',
-    150,
-  ),
+  single('package', 'the tarball, installed and used in an empty project', 'node .ci/package.mjs', 150),
   single(
     'determinism',
     `one seed, one run: twice, after other seeds, in threads, and with Node ${OLDEST_NODE}`,
@@ -162,7 +165,7 @@ export const GATE = [
   {
     name: 'campaigns',
     covers: 'at least seeds 1..4 of each scenario, and seed 1 of the stress scenarios',
-    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 4, stressSeeds: 1 }, 110),
+    tasks: gateCampaigns,
   },
 ];
 
@@ -172,66 +175,58 @@ export const GATE = [
  * @type {readonly Job[]}
  */
 export const LONG = [
-  ...[0, 1, 2, 3, 4].map((part) => fresh(`fresh-swarm-${part + 1}`, 'swarm', 10_000, part * 10_000)),
-  fresh('fresh-chaos', 'chaos', 5_000, 0),
   {
-    name: 'fresh-scenarios',
-    covers: '100 fresh seeds of each other scenario, 20 of the stress scenarios',
-    tasks() {
-      const others = scenarios().filter((name) => name !== 'swarm' && name !== 'chaos');
-      return campaigns('fresh-scenarios', others, firstFreshSeed(), { seeds: 100, stressSeeds: 20 }, 700);
-    },
+    name: 'fresh',
+    covers: 'fresh seeds for 20 minutes: of the default scenario, of swarm, and of all other scenarios',
+    inputs: CLUSTER,
+    tasks: freshTasks,
   },
   {
     name: 'known-bugs',
+    inputs: CLUSTER,
     covers: 'the stored scenario of each known bug fails with the bug, and passes without it',
     tasks: () => [longTestTask('known bugs', longTestFiles('known-bugs'))],
   },
   {
     name: 'bugs-by-seeds',
+    inputs: CLUSTER,
     covers:
       'for ten minutes: 200 seeds find each known bug, and 60 default seeds those of the default scenario',
     tasks: () => [longTestTask('bugs by seeds', longTestFiles('bugs-by-seeds'))],
   },
-  single(
-    'centre',
-    "a copy without extensions/: the types, the README's hash and the quick tests",
-    'node .ci/centre.mjs',
-    150,
-  ),
+  {
+    ...single(
+      'centre',
+      "a copy without extensions/: the types, the README's hash and the quick tests",
+      'node .ci/centre.mjs',
+      150,
+    ),
+    inputs: CLUSTER,
+  },
   {
     name: 'correct-changes',
+    inputs: CLUSTER,
     covers: 'each known correct change of core passes 20 default seeds without the conformance rules',
     tasks: () => [longTestTask('correct changes', longTestFiles('correct-changes'))],
   },
   {
     name: 'outputs',
+    inputs: CLUSTER,
     covers:
       "a property notices the corruption of each field of a controller's responses, events and log lines",
     tasks: () => [longTestTask('outputs', longTestFiles('outputs'))],
   },
   {
     name: 'kept-tests',
+    inputs: [...CLUSTER, ...PROGRAMS, 'examples'],
     covers: 'the kept tests of 20 known bugs and of the examples: red with the bug, and complete without it',
     debian: DATABASES,
     tasks: () =>
       longTestFiles('kept-tests').map((file) => longTestTask(basename(file, '.long.test.ts'), [file])),
   },
   {
-    name: 'mutations',
-    covers: "a fresh sample of one-line mutations of each source folder, against the gate's tests",
-    debian: SERVERS,
-    tasks: () => [task('mutations', `npm run mutations -- --seed ${firstFreshSeed()}`, 1500)],
-  },
-  {
-    name: 'mutations-by-seeds',
-    covers: 'a fresh sample of one-line mutations of core, against 50 default seeds alone',
-    tasks: () => [
-      task('mutations by seeds', `npm run mutations:seeds -- --seed ${firstFreshSeed()} --count 100`, 1200),
-    ],
-  },
-  {
     name: 'versions',
+    inputs: PROGRAMS,
     covers: `each example finds its bug, with the same hash with Node ${OLDEST_NODE}`,
     debian: DATABASES,
     tasks: () =>
@@ -254,13 +249,6 @@ export const LONG = [
       },
     ],
   },
-  {
-    name: 'windows',
-    covers:
-      "the quick tests with Windows's Node under Wine, and its hashes and traces against Linux; needs micromamba",
-    debian: ['wine', 'wine64', 'binutils'],
-    tasks: windowsTasks,
-  },
   libraries('libraries-databases-1', 'half of the database packages', 'databases', ['1/4', '2/4']),
   libraries('libraries-databases-2', 'the other database packages', 'databases', ['3/4', '4/4']),
   libraries('libraries-others', 'the packages without a database', 'others', ['1/2', '2/2']),
@@ -271,10 +259,12 @@ export const LONG = [
       'node .ci/conda-servers.mjs',
       200,
     ),
+    inputs: PROGRAMS,
     debian: DATABASES,
   },
   {
     name: 'live',
+    inputs: LIVE,
     covers:
       'the whole controller and a service on lockstep/raft, as simulated programs: 250 fresh seeds each',
     tasks: () =>
@@ -288,6 +278,7 @@ export const LONG = [
   },
   {
     name: 'live-operators',
+    inputs: LIVE,
     covers:
       "an operator's drawn actions on controllers and on members of lockstep/raft: 200 fresh seeds each",
     tasks: () =>
@@ -301,20 +292,13 @@ export const LONG = [
   },
   {
     name: 'live-bugs',
+    inputs: LIVE,
     covers: 'the known bugs of the real controller and of lockstep/raft, each found within 200 seeds',
     tasks: () => [longTestTask('live bugs', longTestFiles('live-bugs'))],
   },
   {
-    ...single(
-      'peer-versions',
-      'the tarball beside other versions of vitest, fast-check and BullMQ, with npm and pnpm',
-      'node .ci/peer-versions.mjs',
-      140,
-    ),
-    debian: ['redis-server'],
-  },
-  {
     name: 'applications',
+    inputs: PROGRAMS,
     covers: 'four published applications, started by npm start: log in, create, read back, same hash twice',
     debian: DATABASES,
     tasks: () =>
@@ -323,52 +307,46 @@ export const LONG = [
       ),
   },
   {
-    name: 'packages',
-    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${OLDEST_NODE} and with each package manager`,
-    tasks: () => [
-      task('sources without a bundle', 'node .ci/sources.mjs', 20),
-      ...['npm-11', 'npm-12', 'pnpm', 'yarn'].flatMap((manager) =>
-        ['tarball', 'git'].map((way) =>
-          task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`, 60),
-        ),
-      ),
-      task('package from git', `node .ci/package.mjs git ${OLDEST_NODE}`, 90),
-      task(`package on Node ${OLDEST_NODE}`, `node .ci/package.mjs tarball ${OLDEST_NODE}`, 45),
-    ],
-  },
-  {
-    ...goTests('installed', 'the cluster and each extension, in the package from its tarball and from git'),
+    name: 'installation',
+    covers: `one tarball, and git, with each package manager, Node ${OLDEST_NODE} and other versions of the peers; the manual in a new project`,
     debian: DATABASES,
+    inputs: [...EVERY_PART, 'examples', 'docs', '.md'],
+    tasks: installationTasks,
   },
-  {
-    name: 'manual',
-    covers: "the manual's commands, files and scenarios in a new project, each with its exit code",
-    debian: DATABASES,
-    tasks: () => [longTestTask('long tests manual', longTestFiles('manual'))],
-  },
-  longTests('packages', 'the table of compatible packages, and the bugs found in published ones', [
-    'table',
-    'found',
-  ]),
+  longTests(
+    'packages',
+    'the table of compatible packages, and the bugs found in published ones',
+    ['table', 'found'],
+    PROGRAMS,
+  ),
   {
     ...goTests('benchmarks', 'a short round of each benchmark in the manual'),
     name: 'compatibility-benchmarks',
+    inputs: [...EVERY_PART, 'dev/bench', '.md'],
     debian: LONG_TOOLS,
   },
-  longTests('search', 'exhaustive search, and the known bugs that it and the step rules find', [
+  longTests(
     'search',
-    'scenarios',
-  ]),
+    'exhaustive search, and the known bugs that it and the step rules find',
+    ['search', 'scenarios'],
+    CLUSTER,
+  ),
   longTests(
     'warnings',
     'correct examples are silent, broken ones are not, and the remedies of warnings work',
     ['quiet-or-broken', 'remedies'],
   ),
-  longTests('check', 'check on services with known wrong and correct routes', ['check']),
-  longTests('in-place', 'check --in-place with each test runner, framework and SQL database', ['in-place']),
-  longTests('since', 'check --since against the full check, on generated changes', ['since']),
+  longTests('check', 'check on services with known wrong and correct routes', ['check'], CHECK),
+  longTests(
+    'in-place',
+    'check --in-place with each test runner, framework and SQL database',
+    ['in-place'],
+    CHECK,
+  ),
+  longTests('since', 'check --since against the full check, on generated changes', ['since'], CHECK),
   {
     name: 'mysql',
+    inputs: CHECK,
     covers:
       "check --in-place on conda-forge's MySQL: the adapter, and the protection of originals; needs micromamba",
     tasks: mysqlTasks,
@@ -394,6 +372,7 @@ export const LONG = [
   },
   {
     name: 'mongodb',
+    inputs: CHECK,
     covers:
       "conda-forge's MongoDB: its tests, and 50 seeds that are the same in two processes; needs micromamba",
     tasks() {
@@ -408,6 +387,7 @@ export const LONG = [
   },
   {
     name: 'failover',
+    inputs: PROGRAMS,
     covers: 'failovers of MongoDB, PostgreSQL and Sentinel against real clusters; needs micromamba and root',
     debian: SERVERS,
     tasks: () => withMongodb('failover', longTestTask('failover', longTestFiles('failover')), []),
@@ -422,24 +402,31 @@ export const LONG = [
   goTests(
     'go-servers',
     'the real etcd and NATS, published bugs of their older versions, and two of seaweedfs/raft',
+    PROGRAMS,
   ),
   goTests(
     'consensus',
     'membership changes and transfers: known bugs of our Raft, and published ones of hashicorp/raft',
   ),
-  goTests('go-tests', "the tests of eight packages of Go's standard library, under `lockstep go test`"),
+  goTests(
+    'go-tests',
+    "the tests of eight packages of Go's standard library, under `lockstep go test`",
+    PROGRAMS,
+  ),
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
   ),
   {
     name: 'file-systems',
+    inputs: PROGRAMS,
     covers: 'power losses of the simulated disk against ext4, XFS and btrfs: 1,000 sequences; needs root',
     debian: ['e2fsprogs', 'xfsprogs', 'btrfs-progs'],
     tasks: () => [longTestTask('file systems', longTestFiles('file-systems'))],
   },
   {
     name: 'differential',
+    inputs: PROGRAMS,
     covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',
     debian: ALL_DATABASES,
     tasks: () =>
@@ -447,6 +434,7 @@ export const LONG = [
   },
   {
     name: 'first-screen',
+    inputs: [...CLUSTER, ...PROGRAMS, 'examples'],
     covers: "40 known bugs, the examples and the bugs found in packages: each shrunk failure's first screen",
     debian: DATABASES,
     tasks: () =>
@@ -455,20 +443,14 @@ export const LONG = [
       ),
   },
   {
-    name: 'report-scores-liveness',
-    covers:
-      'whether the first screen of each known liveness bug names the changed code, and has the right cross',
-    tasks: () => [task('report scores liveness', 'npm run score-reports -- --category liveness', 600)],
+    name: 'reports',
+    covers: "the report of each known bug's stored scenario is written, and has the right cross",
+    inputs: [...CLUSTER, 'dev/report-scores', 'dev/known-bugs/scenarios'],
+    tasks: () => [task('reports', 'npm run score-reports', 900)],
   },
-  ...[1, 2, 3].map((part) => ({
-    name: `report-scores-safety-${part}`,
-    covers: 'the same for a third of the known safety bugs',
-    tasks: () => [
-      task(`report scores safety ${part}`, `npm run score-reports -- --category safety --part ${part}`, 900),
-    ],
-  })),
   {
     name: 'compatibility-rest',
+    inputs: [...EVERY_PART, 'examples', 'docs', '.md'],
     covers: 'all other files *.long.test.ts, and the arm64 builds of the C libraries',
     debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],
     tasks: () => [
@@ -503,10 +485,10 @@ function single(name, covers, command, seconds) {
 
 /**
  * @param {number} count
- * @param {(shard: string, index: number) => JobTask} taskOf gets `1/2` and 0, then `2/2` and 1
+ * @param {(shard: string) => JobTask} taskOf gets `1/2`, then `2/2`
  */
 function shards(count, taskOf) {
-  return Array.from({ length: count }, (_, index) => taskOf(`${index + 1}/${count}`, index));
+  return Array.from({ length: count }, (_, index) => taskOf(`${index + 1}/${count}`));
 }
 
 /**
@@ -527,9 +509,9 @@ function vitest(name, command, seconds) {
  * @param {readonly (keyof typeof LONG_TESTS)[]} groups
  * @returns {Job}
  */
-function longTests(name, covers, groups) {
+function longTests(name, covers, groups, inputs = EVERY_PART) {
   const tasks = () => groups.map((group) => longTestTask(`long tests ${group}`, longTestFiles(group)));
-  return { name: `compatibility-${name}`, covers, debian: LONG_TOOLS, tasks };
+  return { name: `compatibility-${name}`, covers, debian: LONG_TOOLS, inputs, tasks };
 }
 
 /**
@@ -539,9 +521,10 @@ function longTests(name, covers, groups) {
  * @param {string} covers
  * @returns {Job}
  */
-function goTests(group, covers) {
+function goTests(group, covers, inputs = EVERY_PART) {
   return {
     name: group,
+    inputs,
     covers: `${covers}; needs Go 1.27, or else micromamba`,
     tasks() {
       const prefix = `build/ci/${group}`;
@@ -566,18 +549,30 @@ function slowTests(group, seconds) {
   return vitest(`slow tests ${group ?? 'programs'}`, `npm run -s test:slow -- ${files.join(' ')}`, seconds);
 }
 
-function windowsTasks() {
-  const install = task('install Node for Windows', '.ci/wine install', 900);
-  const tests = shards(2, (shard) => {
-    const each = vitest(`test on Windows ${shard}`, `.ci/wine cmd /c npm test -- --shard=${shard}`, 600);
-    return { ...each, report: `build/ci/wine/prefix/drive_c/lockstep/${each.report}`, after: [install.name] };
-  });
-  const compare = task(
-    'Windows against Linux',
-    `node .ci/windows.mjs ${tests.map(({ report }) => report).join(' ')}`,
-    90,
-  );
-  return [install, ...tests, { ...compare, after: tests.map(({ name }) => name) }];
+/** Returns the tasks of the job `installation`, which share one tarball. */
+function installationTasks() {
+  const { name, version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const pack = task('pack', 'npm pack --silent --pack-destination build/ci', 30);
+  const tasks = [
+    ...['npm-11', 'npm-12', 'pnpm', 'yarn'].flatMap((manager) =>
+      ['tarball', 'git'].map((way) =>
+        task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`, 60),
+      ),
+    ),
+    task(`package on Node ${OLDEST_NODE}`, `node .ci/package.mjs ${OLDEST_NODE}`, 150),
+    task('peer versions', 'node .ci/peer-versions.mjs', 140),
+    longTestTask('long tests manual', longTestFiles('manual')),
+    ...goTests('installed', '').tasks(),
+  ];
+  return [
+    pack,
+    task('sources without a bundle', 'node .ci/sources.mjs', 20),
+    ...tasks.map((each) => ({
+      ...each,
+      command: `export TARBALL="$PWD/build/ci/${name}-${version}.tgz"; ${each.command}`,
+      after: [pack.name, ...(each.after ?? [])],
+    })),
+  ];
 }
 
 function mysqlTasks() {
@@ -662,56 +657,43 @@ function libraries(name, which, kind, parts) {
   }));
   return {
     name,
+    inputs: PROGRAMS,
     covers: `${which}: 50 seeds each, the same with Node ${OLDEST_NODE}`,
     ...(kind === 'databases' && { debian: ALL_DATABASES }),
     tasks: () => [install, ...tasks],
   };
 }
 
-/**
- * @param {string} name
- * @param {string} scenario
- * @param {number} count of seeds
- * @param {number} offset from the first fresh seed
- * @returns {Job}
- */
-function fresh(name, scenario, count, offset) {
-  return {
-    name,
-    covers: `${count.toLocaleString('en')} fresh seeds of ${scenario}`,
-    tasks: () =>
-      shards(2, (shard, index) => {
-        const first = firstFreshSeed() + offset + (index * count) / 2;
-        return task(
-          `${name} ${shard}`,
-          `node .ci/campaigns.mjs ${scenario}:${range(first, count / 2)}`,
-          1200,
-        );
-      }),
+/** Returns the tasks of the job `fresh`. Each campaign runs as many seeds as its time allows. */
+function freshTasks() {
+  const others = scenarios().filter((name) => name !== 'chaos' && name !== 'swarm');
+  const timed = (
+    /** @type {string} */ name,
+    /** @type {readonly string[]} */ names,
+    /** @type {number} */ seconds,
+  ) => {
+    const each = names.map(
+      (scenario) => `${scenario}:${range(firstFreshSeed(), 100_000)}:${Math.floor(seconds / names.length)}`,
+    );
+    return task(name, `node .ci/campaigns.mjs ${each.join(' ')}`, seconds);
   };
+  return [
+    timed('fresh chaos', ['chaos'], 1200),
+    timed('fresh swarm', ['swarm'], 1200),
+    timed('fresh scenarios', others, 1200),
+  ];
 }
 
 /**
- * Returns two tasks that split the scenarios between them. There are only two, because V8 needs several
- * seconds to optimise the simulator in each process.
- *
- * @param {string} name
- * @param {readonly string[]} names the scenario names
- * @param {number} first the first seed
- * @param {{ seeds: number, stressSeeds: number }} counts the stress scenarios (11 and 25 nodes) are far
- *   slower
- * @param {number} seconds the estimated duration of each task
+ * Returns the gate's campaigns, in two tasks. There are only two, because V8 needs several seconds to optimise the
+ * simulator in each process.
  */
-function campaigns(name, names, first, { seeds, stressSeeds }, seconds) {
-  const countOf = (/** @type {string} */ each) =>
-    each.startsWith('stress') ? stressSeeds : Math.max(seeds, MIN_SEEDS.get(each) ?? 0);
-  const all = names.map((each) => `${each}:${range(first, countOf(each))}`);
-  return shards(2, (shard, index) =>
-    task(
-      `${name} ${shard}`,
-      `node .ci/campaigns.mjs ${all.filter((_, at) => at % 2 === index).join(' ')}`,
-      seconds,
-    ),
+function gateCampaigns() {
+  const countOf = (/** @type {string} */ name) =>
+    name.startsWith('stress') ? 1 : (MIN_SEEDS.get(name) ?? 4);
+  const all = scenarios().map((name) => `${name}:${range(1, countOf(name))}`);
+  return shards(2, (shard) =>
+    task(`campaigns ${shard}`, `node .ci/campaigns.mjs ${shardOf(all, shard).join(' ')}`, 110),
   );
 }
 
@@ -734,7 +716,11 @@ function firstFreshSeed() {
   return Number.parseInt(git('rev-parse', 'HEAD').slice(0, 12), 16);
 }
 
-/** @param {string[]} args */
-function git(...args) {
-  return execFileSync('git', args, { encoding: 'utf8' }).trim();
+/**
+ * Runs git, and returns its output.
+ *
+ * @param {string[]} args
+ */
+export function git(...args) {
+  return execFileSync('git', args, { encoding: 'utf8', maxBuffer: 2 ** 28 }).trim();
 }

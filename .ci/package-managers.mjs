@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { tarballIn } from './tarball.mjs';
 
 /**
  * `node .ci/package-managers.mjs MANAGER tarball|git` installs Lockstep into an empty project with the command in the
@@ -59,7 +60,7 @@ try {
       ),
     );
   } else {
-    output('npm', 'pack', '--ignore-scripts', '--pack-destination', project);
+    tarballIn(project);
     run(fromTarball);
   }
 

@@ -6,9 +6,10 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { tarballIn } from './tarball.mjs';
 
 /**
- * `node .ci/peer-versions.mjs [PROJECT…]` installs the package that `npm ci` has built into projects that already have their
+ * `node .ci/peer-versions.mjs [PROJECT…]` installs the tarball into projects that already have their
  * own vitest, fast-check and BullMQ, and uses the features that need these. It needs `redis-server`.
  */
 
@@ -99,8 +100,7 @@ const folder = mkdtempSync(join(tmpdir(), 'lockstep-peers-'));
 const children = [];
 try {
   const here = { cwd: process.cwd(), env: process.env };
-  const packed = run(here, ['npm', 'pack', '--ignore-scripts', '--json', '--pack-destination', folder]);
-  const tarball = join(folder, JSON.parse(packed.stdout)[0].filename);
+  const tarball = tarballIn(folder);
   if (names.some((name) => PROJECTS[name]?.manager === 'pnpm'))
     run(here, ['npm', 'install', '--no-audit', '--no-fund', '--prefix', folder + '/tools', `pnpm@${PNPM}`]);
   const queue = await startRedis();

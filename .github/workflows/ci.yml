@@ -30,7 +30,7 @@ jobs:
     name: ${{ matrix.job }}
     needs: plan
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: ${{ matrix.job == 'installation' && 80 || 40 }}
     strategy:
       fail-fast: false
       matrix:

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { tarballIn } from '../../.ci/tarball.mjs';
 import { LongProcess } from '../../extensions/live/testing/long-process.ts';
 import { freePort } from '../../runner/campaign/queue/testing/ports.ts';
 import { PostgresServer } from '../../runner/campaign/queue/testing/postgres-server.ts';
@@ -10,11 +11,7 @@ import { releasedProject } from '../released/testing/released-project.ts';
 
 /** What `npm install` gets for each way of installing. The git URL has the last commit. */
 const SOURCES = {
-  tarball(folder: string): string {
-    execFileSync('npm', ['run', 'prepare'], { cwd: ROOT });
-    const options = ['--ignore-scripts', '--silent', '--pack-destination', folder];
-    return join(folder, execFileSync('npm', ['pack', ...options], { cwd: ROOT, encoding: 'utf8' }).trim());
-  },
+  tarball: tarballIn,
   git: (): string => `git+file://${ROOT}`,
 };
 

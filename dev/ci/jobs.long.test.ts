@@ -42,18 +42,11 @@ test('each scenario has a campaign in the gate, and fresh seeds in a long job', 
       .map(({ scenario }) => scenario)
       .sort(),
   ).toEqual(all);
-  expect([...new Set(campaignsOf('LONG').map(({ scenario }) => scenario))].sort()).toEqual(all);
-});
-
-test.each([
-  ['swarm', 50_000],
-  ['chaos', 5_000],
-])('%s gets %i different fresh seeds', (name, count) => {
-  const seeds = campaignsOf('LONG')
-    .filter(({ scenario }) => scenario === name)
-    .flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
-  expect(seeds).toHaveLength(count);
-  expect(new Set(seeds).size).toEqual(count);
+  expect(
+    campaignsOf('LONG')
+      .map(({ scenario }) => scenario)
+      .sort(),
+  ).toEqual(all);
 });
 
 test('campaigns that share a process keep their hashes, and a failing campaign fails the task', () => {

@@ -3,8 +3,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { tarballIn } from '../../.ci/tarball.mjs';
 import { availablePorts } from '../../extensions/live/index.ts';
-import { ROOT } from '../documents/testing/readme.ts';
 import { testManualCommands } from './testing/manual-commands.ts';
 import { releasedProject, unpacked } from './testing/released-project.ts';
 import {
@@ -31,11 +31,8 @@ const binary = (name: string): string => join(directory, 'node_modules/.bin', na
 const lockstep = (folder: string, ...argv: string[]) => execute(folder, binary('lockstep'), ...argv);
 
 beforeAll(() => {
-  execFileSync('npm', ['run', 'prepare'], { cwd: ROOT });
-  const options = ['--ignore-scripts', '--silent', '--pack-destination', directory];
-  const tarball = execFileSync('npm', ['pack', ...options], { cwd: ROOT, encoding: 'utf8' }).trim();
   writeFileSync(join(directory, 'package.json'), '{ "type": "module" }');
-  const packages = [`./${tarball}`, 'pg@8', 'vitest@4', 'fast-check@4', 'tsx@4'];
+  const packages = [tarballIn(directory), 'pg@8', 'vitest@4', 'fast-check@4', 'tsx@4'];
   execFileSync('npm', ['install', '--no-audit', '--no-fund', ...packages], { cwd: directory });
 }, 600_000);
 afterAll(() => sandbox.remove());

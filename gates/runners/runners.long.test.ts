@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { tarballIn } from '../../.ci/tarball.mjs';
 
 /* Installs the package into a CommonJS project with jest, and without vitest and fast-check. */
 const project = mkdtempSync(join(tmpdir(), 'lockstep-runners-'));
@@ -44,11 +45,9 @@ beforeAll(() => {
     'counter.js',
     `const { test } = require('node:test'); const { gate } = require('lockstep/node-test');${TESTS}`,
   );
-  const pack = ['pack', '--silent', '--pack-destination', project];
-  const tarball = execFileSync('npm', pack, { encoding: 'utf8' }).trim().split('\n').at(-1) ?? '';
   execFileSync(
     'npm',
-    ['install', '--no-audit', '--no-fund', '--ignore-scripts', `./${tarball}`, 'jest@30.5.2'],
+    ['install', '--no-audit', '--no-fund', '--ignore-scripts', tarballIn(project), 'jest@30.5.2'],
     { cwd: project },
   );
 }, 600_000);

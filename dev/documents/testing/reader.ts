@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
+import { tarballIn } from '../../../.ci/tarball.mjs';
 import { parse } from 'yaml';
 import { ROOT, manual } from './readme.ts';
 
@@ -29,7 +30,7 @@ export class Reader {
 
   install(): void {
     mkdirSync(this.project);
-    shell(`npm pack --ignore-scripts --silent --pack-destination '${this.project}'`, ROOT);
+    tarballIn(this.project);
     // The commands of the installation are in the text and in a table.
     const commands =
       manual.get('docs/reference/install.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
