@@ -55,7 +55,7 @@ export const dataOf = ({ text }: ApiResponse): Readonly<Record<string, unknown>>
 
 /** Returns what the manual promises about a write with this response. */
 export function outcomeOf({ status, text }: ApiResponse): Outcome {
-  if (status === 200) return 'done';
+  if (status === 200 || text.includes('APPLIED_WITHOUT_RESULT')) return 'done';
   return status === 0 || text.includes('UNKNOWN_OUTCOME') ? 'unknown' : 'refused';
 }
 

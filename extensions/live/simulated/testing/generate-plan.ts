@@ -5,12 +5,16 @@ import { CONNECTION_THEMES, lateMessages } from './connection-themes.ts';
 import { CLIENT } from './deployment.ts';
 import type { Role } from './deployment.ts';
 import { fileThemes } from './file-themes.ts';
+import { lostMinority } from './lost-minority.ts';
 import type { DataLoss } from './machine/supervisor.ts';
 import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END, Plan } from './plan.ts';
 import { UPGRADE_THEMES } from './service-upgrade.ts';
 
 /** A long partition is rare, because it costs as much as several other runs. */
 const LONG_PARTITION = { chance: 0.05, duration: 30 * MINUTE };
+
+/** The commands for which a machine returns or keeps something that is not JSON. */
+const NOT_JSON = ['returns-date', 'returns-bigint', 'keeps-map', 'keeps-nan'] as const;
 
 /** The time within which a majority must serve again after an overload. */
 const OVERLOAD_SECONDS = 15;
@@ -105,6 +109,7 @@ const THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
   [dataLoss, 4],
   [slowLeader, 1],
   [majorityRestart, 1],
+  [lostMinority, 4],
   [overload, 1],
   ...CONNECTION_THEMES,
 ];
@@ -113,8 +118,10 @@ function addWorkload(plan: Plan): void {
   const { random } = plan;
   for (let left = random.pick([5, 20]); left > 0; left -= 1)
     plan.call(plan.time(0), CLIENT, 'write', plan.host());
-  for (let left = plan.role === 'member' ? random.pick([0, 3, 10]) : 0; left > 0; left -= 1)
+  for (let left = plan.role === 'member' ? random.pick([0, 0, 1, 3, 10]) : 0; left > 0; left -= 1)
     plan.call(plan.time(0), CLIENT, 'write', plan.host(), 'invalid');
+  if (plan.role === 'member' && random.chance(0.3))
+    plan.call(plan.time(0), CLIENT, 'write', plan.host(), random.pick(NOT_JSON));
   // The register's users work at the same time, and around a fault.
   const at =
     plan.faults.length === 0

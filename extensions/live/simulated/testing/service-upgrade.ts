@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from 'lockstep';
 import { CLIENT } from './deployment.ts';
-import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END } from './plan.ts';
+import { FORMED } from './plan.ts';
 import type { Plan } from './plan.ts';
 
 /** The time between the upgrades of two members, and the writes in it, which are enough for a snapshot. */
@@ -71,22 +71,24 @@ function lostUpgrade(plan: Plan): void {
     plan.call(FORMED + (18 + 3 * position) * SECOND, host, 'upgradeService');
 }
 
-/** The leader goes down while many commands fail. The others must serve without it. */
-function crashAmidFailures(plan: Plan): void {
+/** The leader runs commands that reach nobody else. After its return, it is asked to lead again. */
+function isolatedLeader(plan: Plan): void {
   const leader = plan.host();
-  const at = FORMED + 6 * SECOND;
+  const at = FORMED + 3 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
-  plan.call(at - 3 * SECOND, CLIENT, 'write', leader, 'invalid');
-  for (const host of plan.hosts) plan.call(at - 500 * MILLISECOND, host, 'keepFailing', 600);
-  plan.inject(at, { kind: 'crash', node: leader, for: LONG_FAULT_END - at });
-  plan.expectService(at, FAILOVER_SECONDS);
+  plan.call(at - SECOND, CLIENT, 'write', leader);
+  const groups = [[leader], plan.hosts.filter((host) => host !== leader)];
+  plan.inject(at, { kind: 'partition', groups, for: plan.random.pick([5, 15]) * SECOND });
+  for (let left = 3; left > 0; left -= 1)
+    plan.call(plan.time(at, at + 500 * MILLISECOND), CLIENT, 'write', leader);
+  plan.call(plan.end - 2 * SECOND, CLIENT, 'transferTo', leader);
 }
 
-/** The themes in which the service changes or its commands fail, with their weights. */
+/** The themes in which the service changes or a leader's commands are lost, with their weights. */
 export const UPGRADE_THEMES = [
   [rollingUpgrade, 2],
   [abruptUpgrade, 1],
   [undeclaredUpgrade, 1],
   [lostUpgrade, 1],
-  [crashAmidFailures, 1],
+  [isolatedLeader, 1],
 ] as const;

@@ -1,5 +1,6 @@
 import { dataOf, hosts, outcomeOf, pick, retry, send } from '../api-client.ts';
 import type { ApiResponse, Outcome } from '../api-client.ts';
+import type { Store } from '../machine/store-machines.ts';
 import { check } from '../observations.ts';
 
 /** The keys below this one are for other workloads. */
@@ -10,7 +11,7 @@ const PARALLEL_READS = 8;
 const outcomes = new Map<number, Outcome>();
 
 /** Writes a new key through a member, and records the outcome. A service on `lockstep/raft` takes a kind of command. */
-export async function write(host: string, kind?: 'new-put' | 'invalid'): Promise<ApiResponse> {
+export async function write(host: string, kind?: Store['Command']['kind']): Promise<ApiResponse> {
   const key = FIRST_KEY + outcomes.size;
   outcomes.set(key, 'unknown');
   const response = await send(host, `PUT /store/${key}${kind === undefined ? '' : `/${kind}`}`, {

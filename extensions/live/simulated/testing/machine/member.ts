@@ -63,13 +63,12 @@ async function respond(member: RaftMember<Store>, request: IncomingMessage): Pro
     case 'GET store':
       return ok({ value: await member.read(key) });
     case 'PUT store':
-      return ok(
-        await member.propose({
-          kind: kind as Store['Command']['kind'],
-          key,
-          value: Number(await text(request)),
-        }),
-      );
+      await member.propose({
+        kind: kind as Store['Command']['kind'],
+        key,
+        value: Number(await text(request)),
+      });
+      return ok(null);
     case 'POST upgrade':
       return ok(upgradeService());
     case 'GET members':

@@ -7,33 +7,59 @@ import { isUpgraded } from './service-version.ts';
 
 /** The types of a store of numbers. No two commands `put` have the same key and value. */
 export interface Store {
-  readonly State: Record<string, number>;
-  readonly Item: [key: string, value: number];
+  readonly State: Record<string, number | Map<string, number>>;
+  readonly Item: [key: string, value: Store['State'][string]];
   readonly Command: {
-    readonly kind: 'put' | 'add' | 'new-put' | 'invalid';
+    readonly kind:
+      | 'put'
+      | 'add'
+      | 'new-put'
+      | 'invalid'
+      | 'returns-date'
+      | 'returns-bigint'
+      | 'keeps-map'
+      | 'keeps-nan';
     readonly key: string;
     readonly value: number;
   };
-  readonly Result: null;
+  readonly Result: unknown;
   readonly Query: string;
   readonly Answer: number | null;
 }
 
 function valueAfter(state: Store['State'], { kind, key, value }: Store['Command']): number {
   if (kind === 'invalid' || (kind === 'new-put' && !isUpgraded)) throw new Error(`unknown command ${kind}`);
-  if (kind === 'add') return (state[key] ?? 0) + value;
-  check('applied-at-most-once', state[key] !== value, `the write of ${value} to key ${key} is applied twice`);
+  if (kind === 'add') return (query(state, key) ?? 0) + value;
+  check(
+    'applied-at-most-once',
+    query(state, key) !== value,
+    `the write of ${value} to key ${key} is applied twice`,
+  );
   return value;
 }
 
-const query = (state: Store['State'], key: string): number | null => state[key] ?? null;
+function query(state: Store['State'], key: string): number | null {
+  const kept = state[key] ?? null;
+  return kept instanceof Map ? (kept.get('value') ?? null) : kept;
+}
+
+function resultOf({ kind }: Store['Command']): unknown {
+  if (kind === 'returns-date') return { expires: new Date(0) };
+  return kind === 'returns-bigint' ? 1n : null;
+}
+
+/** Returns a value in the form in which a `Machine` keeps it. The state of a `StreamingMachine` need not be JSON. */
+function keptForm({ kind }: Store['Command'], value: number): Store['State'][string] {
+  if (kind === 'keeps-map') return new Map([['value', value]]);
+  return kind === 'keeps-nan' ? NaN : value;
+}
 
 /** The store with an immutable state. */
 export const plainStore: Machine<Store> = {
   initial: {},
   apply: (state, command) => ({
-    state: { ...state, [command.key]: valueAfter(state, command) },
-    result: null,
+    state: { ...state, [command.key]: keptForm(command, valueAfter(state, command)) },
+    result: resultOf(command),
   }),
   query,
 };
@@ -52,7 +78,7 @@ async function* itemsOf(state: Store['State']): AsyncGenerator<Store['Item']> {
 export const streamingStore: StreamingMachine<Store> = {
   apply(state, command) {
     state[command.key] = valueAfter(state, command);
-    return null;
+    return resultOf(command);
   },
   query,
   snapshot: (state) => (ownDeployment().yields === true ? itemsOf(state) : Object.entries(state)),

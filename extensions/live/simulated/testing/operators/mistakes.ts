@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { check } from './checks.ts';
 import { run } from './remote-shell.ts';
+import { streams } from './service.ts';
 import type { Service } from './service.ts';
 import { now } from './site.ts';
 import type { Host, Site } from './site.ts';
@@ -63,6 +64,28 @@ export async function tryBackup(steps: Steps, names: readonly string[], losesLin
   await steps.startAll(namesOf(hosts));
 }
 
+/** Checks that two of three members serve while the third stays down. */
+export async function loseMember(
+  steps: Steps,
+  { first, restarts, fails }: Extract<Action, { kind: 'lose-member' }>,
+): Promise<void> {
+  const { site } = steps;
+  const names = namesOf(await servingHosts(site));
+  const [lost = '', ...others] = [...names.slice(first), ...names.slice(0, first)];
+  if (names.length !== 3) return;
+  // A new member gets its vote soon after it serves.
+  await sleep(3_000);
+  if ((await run(lost, 'members')).length !== 3) return;
+  for (const name of [lost, ...others.slice(0, restarts)]) {
+    if (fails) void run(others.at(-1) ?? '', 'fail').catch(() => false);
+    await steps.stop([name], true);
+    if (name !== lost) await steps.startAll([name]);
+    const from = now();
+    const serves = await within(SERVICE_SECONDS / 2, () => site.serving(from).length === others.length);
+    check('majority-serves', serves, `${others.join(' and ')} do not serve without ${lost}`);
+  }
+}
+
 /** Recovers each member, as operators of other systems do. Then it recovers one again, as its refusal says. */
 export async function recoverAll(steps: Steps): Promise<void> {
   const { site } = steps;
@@ -83,10 +106,11 @@ export async function recoverAll(steps: Steps): Promise<void> {
 /** Reverts disks. Once an intact member runs, nobody may serve without a write. */
 export async function revert(
   steps: Steps,
-  { count, lead, kills, compacts }: Extract<Action, { kind: 'revert' }>,
+  { count, lead, kills, compacts: isAsked }: Extract<Action, { kind: 'revert' }>,
 ): Promise<void> {
   const { site } = steps;
   const hosts = await servingHosts(site);
+  const compacts = isAsked || streams();
   const [reverted, intact] = [hosts.slice(0, count), hosts.slice(count)];
   const [kept] = intact;
   if (kept === undefined) return;

@@ -70,11 +70,22 @@ export function operatorSystem(role: Role): DefinedSystem {
   const files = { 'ca.pem': AUTHORITY, ...Object.fromEntries(identities) };
   const system = defineSystem({
     defaultProperties: false,
-    nodes: {
-      ...Object.fromEntries(
-        MACHINES.map((name) => [name, program(`./machine/${role}.ts`, { files, tolerate: TOLERATED })]),
-      ),
-      [OPERATOR]: program('./main.ts', { env: { ROLE: role } }),
+    settings: {
+      streams: {
+        kind: 'count',
+        from: 0,
+        to: 1,
+        default: role === 'member' ? [0, 1] : 0,
+        summary: 'Whether the machine is a StreamingMachine, with a snapshot every five entries.',
+      },
+    },
+    nodes({ streams }) {
+      const env = { ROLE: role, STREAMS: String(streams) };
+      const machine = () => program(`./machine/${role}.ts`, { files, env, tolerate: TOLERATED });
+      return {
+        ...Object.fromEntries(MACHINES.map((name) => [name, machine()])),
+        [OPERATOR]: program('./main.ts', { env }),
+      };
     },
     properties: [operatorChecks],
     generate(random, input) {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Role } from '../deployment.ts';
 import { check } from './checks.ts';
 import type { Files } from './machine/shell.ts';
-import { recoverAll, revert, tryBackup } from './mistakes.ts';
+import { loseMember, recoverAll, revert, tryBackup } from './mistakes.ts';
 import { run } from './remote-shell.ts';
 import { NAMES } from './service.ts';
 import type { Service } from './service.ts';
@@ -58,7 +58,9 @@ export class Operator {
       case 'restore':
         return this.recover(action);
       case 'upgrade':
-        return this.upgrade(action.on);
+        return this.upgrade(action);
+      case 'lose-member':
+        return loseMember(this, action);
       case 'try-backup':
         return tryBackup(
           this,
@@ -194,15 +196,23 @@ export class Operator {
     if (via !== undefined) await run(via.name, 'prepareReplacement', name);
   }
 
-  private async upgrade(machine: string): Promise<void> {
+  private async upgrade({ on, accident }: Extract<Action, { kind: 'upgrade' }>): Promise<void> {
     const { site } = this;
-    if (!(await run(machine, 'fail'))) return;
+    const host = site.hosts.get(on);
+    const backup = accident === 'undone-restore' ? await run(on, 'backup') : null;
+    if (host === undefined || !(await run(on, 'fail'))) return;
     // The member applies a few more writes, so that later damage to the end of its file does not reach the failure.
-    await sleep(3_000);
+    await sleep(accident === null ? 3_000 : 6_000);
     const machines = site.running().map(({ name }) => name);
     await this.stop(machines);
     site.version += 1;
+    if (backup !== null) {
+      await run(on, 'restoreAndUndo', host.service, backup);
+      return this.recover({ kind: 'recover', on, namesLast: false, isDamaged: false });
+    }
+    if (accident === 'flipped-bits') await run(on, 'damageUnnoticed', host.service, site.version);
     await this.startAll(machines);
+    if (accident === 'flipped-bits') await run(on, 'lead');
   }
 
   private async backUp(machine: string): Promise<void> {

@@ -6,7 +6,7 @@ export const CHECKS = {
   'recovery-asks-first':
     'A recovery or restore does not begin to serve beside a rival, or beside a working old cluster that it has not named.',
   'majority-serves':
-    'A new or recovered cluster serves, and one that has served keeps serving until the operator stops a machine.',
+    'A new or recovered cluster serves, and one that has served keeps serving until the operator stops a machine, and after the loss of one of three.',
   'halts-only-with-cause':
     'A member of the wanted cluster halts only if it is an older copy, has been removed, or has founded it alone.',
   'older-copy-halts': 'An older copy of a folder halts if it starts while its member serves.',

@@ -36,6 +36,9 @@ export interface Swap {
   readonly previous: number | null;
 }
 
+/** Whether the members of this run have a `StreamingMachine`. They then keep only a few entries. */
+export const streams = (): boolean => process.env['STREAMS'] === '1';
+
 /** The value that a command of the next version would give to the counter. */
 export const FAILED_VALUE = -1;
 
@@ -50,6 +53,8 @@ export interface Running {
   backup(): Promise<Buffer | null>;
   /** Proposes a command that only the next version of the service knows. Resolves with whether it has failed. */
   fail(): Promise<boolean>;
+  /** Makes it the leader, if that is possible. */
+  lead?(): Promise<void>;
   /** Does what the manual asks for before the member with this name is replaced. */
   prepareReplacement(name: string): Promise<void>;
   stop(): Promise<void>;

@@ -36,8 +36,19 @@ export type Action =
       readonly namesLast: boolean;
       readonly isDamaged: boolean;
     }
-  /** Has a command of the next version fail, and then deploys that version. */
-  | { readonly kind: 'upgrade'; readonly on: string }
+  /** Has a command of the next version fail, and then deploys that version. In between, the folder can have an accident. */
+  | {
+      readonly kind: 'upgrade';
+      readonly on: string;
+      readonly accident: 'undone-restore' | 'flipped-bits' | null;
+    }
+  /** Kills one of three serving members, and restarts some others, each time with a failing command if `fails`. The first one stays down. */
+  | {
+      readonly kind: 'lose-member';
+      readonly first: number;
+      readonly restarts: number;
+      readonly fails: boolean;
+    }
   /** Restores a new backup of the serving cluster on a further machine, and then switches that off. If `losesLinks`, the cluster is down for a while in between. */
   | { readonly kind: 'try-backup'; readonly losesLinks: boolean }
   /** Recovers all members of the serving cluster, and starts them together. */
@@ -55,7 +66,18 @@ export type Action =
 /** An action, and the seconds until the next one. */
 export type Step = Action & { readonly pause: number };
 
-const RARE = ['copy', 'wipe', 'add', 'found', 'backup', 'recover', 'clock', 'upgrade', 'mistake'] as const;
+const RARE = [
+  'copy',
+  'wipe',
+  'add',
+  'found',
+  'backup',
+  'recover',
+  'clock',
+  'upgrade',
+  'lose-member',
+  'mistake',
+] as const;
 type Kind = 'stop' | 'start' | 'restart' | (typeof RARE)[number];
 
 const LENGTH = 10;
@@ -68,7 +90,7 @@ export function drawSteps(random: RandomSource): readonly Step[] {
     'start',
     'restart',
     ...rare,
-    ...rare.filter((kind) => !['add', 'upgrade', 'mistake'].includes(kind)),
+    ...rare.filter((kind) => !['add', 'upgrade', 'lose-member', 'mistake'].includes(kind)),
   ];
   const drawing = new Drawing(random);
   const steps: Step[] = [
@@ -156,7 +178,9 @@ class Drawing {
         };
       }
       case 'upgrade':
-        return { kind, on: from };
+        return { kind, on: from, accident: random.pick([null, 'undone-restore', 'flipped-bits'] as const) };
+      case 'lose-member':
+        return { kind, first: random.int(0, 2), restarts: random.int(0, 2), fails: random.chance(0.7) };
       case 'mistake':
         return random.pick<Action>([
           { kind: 'try-backup', losesLinks: random.chance(0.5) },

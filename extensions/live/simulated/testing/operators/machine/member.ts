@@ -1,10 +1,12 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { keyValueMachine } from '../../../../../../core/key-value/index.ts';
+import type { KeyValue } from '../../../../../../core/key-value/index.ts';
+import type { StreamingMachine } from '../../../../machines/streaming/streaming-machine.ts';
 import type { RaftError } from '../../../../member/raft-error.ts';
 import { recoverMember, restoreMember } from '../../../../member/recover-member.ts';
 import { startMember } from '../../../../member/start-member.ts';
 import { PEER_PORT } from '../../deployment.ts';
-import { FAILED_VALUE } from '../service.ts';
+import { FAILED_VALUE, streams } from '../service.ts';
 import type { Service, Swap } from '../service.ts';
 import { DATA, serveShell } from './shell.ts';
 
@@ -27,22 +29,40 @@ const machineOf = (version: number): typeof keyValueMachine => ({
   },
 });
 
+/** The types of that machine as a `StreamingMachine`. */
+interface Streaming extends Omit<KeyValue, 'State'> {
+  readonly State: { current: KeyValue['State'] };
+  readonly Item: { readonly state: KeyValue['State']; readonly padding: string };
+}
+
+/** Its snapshot is much larger than its commands, so those stay in the journal. */
+const streamingOf = (plain: typeof keyValueMachine): StreamingMachine<Streaming> => ({
+  apply(state, command) {
+    const applied = plain.apply(state.current, command);
+    state.current = applied.state;
+    return applied.result;
+  },
+  query: ({ current }, query) => plain.query(current, query),
+  snapshot: ({ current }) => [{ state: current, padding: ' '.repeat(10_000) }],
+  async restore(items) {
+    let current = plain.initial;
+    for await (const { state } of items) current = state;
+    return { current };
+  },
+});
+
 serveShell({
   async start(service, join, log, version) {
     // Fewer heartbeats make a run cheaper.
     const raft = {
       heartbeatInterval: '300ms',
-      ...(service.compacts === true && { snapshotThreshold: 5, trailingLogs: 1 }),
+      ...((service.compacts === true || streams()) && { snapshotThreshold: 5, trailingLogs: 1 }),
     } as const;
-    const member = await startMember({
-      ...settingsOf(service),
-      machine: machineOf(version),
-      machineVersion: version,
-      timeout: 3_000,
-      raft,
-      join,
-      log,
-    });
+    const settings = { ...settingsOf(service), machineVersion: version, timeout: 3_000, raft, join, log };
+    const machine = machineOf(version);
+    const member = await (streams()
+      ? startMember({ ...settings, machine: streamingOf(machine) })
+      : startMember({ ...settings, machine }));
     return {
       halted: new Promise((resolve) => void member.stopped.catch(({ message }: Error) => resolve(message))),
       swap: (expected, value) =>
@@ -63,6 +83,10 @@ serveShell({
           () => false,
           ({ code }: RaftError) => code === 'COMMAND_FAILED',
         ),
+      lead: async () => {
+        for (let left = 3; left > 0; left -= 1)
+          await member.transferLeadership(service.name).catch(() => undefined);
+      },
       prepareReplacement: () => Promise.resolve(),
       stop: () => member.stop(),
     };

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { dirname } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { readRecords } from '../../../../storage/records.ts';
 import { RESTART_CODE } from '../../deployment.ts';
@@ -91,20 +92,56 @@ export class Shell {
     }
   }
 
+  async lead(): Promise<void> {
+    await this.running?.lead?.();
+  }
+
+  /** Flips a bit in each file in turn, and flips it back if the product then refuses to start. */
+  async damageUnnoticed(service: Service, version: number): Promise<void> {
+    for (const name of Object.keys(this.readFolder()).toSorted()) {
+      const path = `${DATA}/${name}`;
+      const content = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+      if (content.length === 0) continue;
+      const at = content.length >>> 1;
+      writeFileSync(path, content.with(at, content.readUInt8(at) ^ 1));
+      await this.start(service, true, version);
+      if (this.halt !== null) writeFileSync(path, content);
+      await this.stop();
+    }
+  }
+
+  /** Restores a backup by mistake, and puts back what that has kept, as the manual says. */
+  async restoreAndUndo(service: Service, backup: string): Promise<void> {
+    const before = readdirSync(DATA);
+    await this.recover(service, backup, []);
+    for (const name of readdirSync(DATA).filter(
+      (each) => each.includes('.before-') && !before.includes(each),
+    )) {
+      const original = `${DATA}/${name.replace(/\.before-.*/, '')}`;
+      rmSync(original, { recursive: true });
+      cpSync(`${DATA}/${name}`, original, { recursive: true });
+    }
+  }
+
   setClock(minutes: number): void {
     Date.now = () => trueNow() + 60_000 * minutes;
   }
 
   readFolder(): Files {
-    const entries = existsSync(DATA) ? readdirSync(DATA, { withFileTypes: true }) : [];
-    const names = entries.filter((entry) => entry.isFile()).map(({ name }) => name);
+    const entries = existsSync(DATA) ? readdirSync(DATA, { withFileTypes: true, recursive: true }) : [];
+    const names = entries
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => `${parentPath}/${name}`.slice(DATA.length + 1));
     return Object.fromEntries(names.map((name) => [name, readFileSync(`${DATA}/${name}`, 'base64')]));
   }
 
   replaceFolder(files: Files): void {
     rmSync(DATA, { recursive: true, force: true });
     mkdirSync(DATA, { mode: 0o700 });
-    for (const [name, content] of Object.entries(files)) writeFileSync(`${DATA}/${name}`, content, 'base64');
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(dirname(`${DATA}/${name}`), { recursive: true, mode: 0o700 });
+      writeFileSync(`${DATA}/${name}`, content, 'base64');
+    }
   }
 
   async backup(): Promise<string | null> {
