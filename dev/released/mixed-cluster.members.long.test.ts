@@ -36,17 +36,26 @@ describe('members that the last release has founded', () => {
       const votes = async () => (await site.members(name))?.some(({ id, isVoter }) => id === name && isVoter);
       await site.until(`${name} to vote`, async () => (await votes()) === true);
     };
-    return { site, operator, load, deploy, replace };
+    /** Returns a member to the release, which refuses a folder that today's code has opened. */
+    const rollBack = async (name: string) => {
+      await site.stop(name);
+      operator.install(released, name);
+      await operator.start(name);
+      expect(await site.lastWords(name)).toContain('run the version of Lockstep that wrote it');
+      await replace(name);
+    };
+    return { site, operator, load, deploy, replace, rollBack };
   }
 
   it('lose no write in an upgrade and a rollback, during which each release adds a member of the other', async () => {
-    const { operator, load, deploy, replace } = await founded();
+    const { operator, load, deploy, replace, rollBack } = await founded();
     operator.install(null, 'c');
     await replace('c');
     await deploy(null, ['a', 'b']);
     operator.install(released, 'c');
     await replace('c');
     await deploy(null, ['c']);
+    for (const name of NAMES) await rollBack(name);
     await deploy(released);
     // Only the next version of the service would apply the writes that have failed.
     for (const name of NAMES) await operator.deploy(name, 1);
@@ -105,12 +114,14 @@ describe('members that the last release has founded', () => {
     for (const name of ['b', 'c']) expect(await site.lastWords(name)).toContain('has replaced');
     load.returnTo(atLeader);
 
-    // The marker of one release keeps its effect in the other.
+    // The marker of that release keeps its effect in today's code, and that release refuses today's folders.
     operator.install(recovers, 'c');
     await operator.start('c');
-    expect(await site.lastWords('c')).toContain('has replaced');
+    expect(await site.lastWords('c')).toContain(
+      recovers === null ? 'has replaced' : 'run the version of Lockstep',
+    );
     for (const name of ['b', 'c']) await replace(name);
-    await deploy(others, ['a']);
+    await deploy(null, ['a']);
     expect(await load.lostAt('b')).toEqual([]);
   });
 });

@@ -30,7 +30,7 @@ export interface Standing {
   readonly acknowledged: readonly Acknowledged[];
   /**
    * The generation of a recovered sender that has not served yet. It is not in the greeting's `generation`, where it
-   * would halt the old members, also those of release 0.4.0.
+   * would halt the old members.
    */
   readonly proposed?: Generation;
 }

@@ -44,3 +44,8 @@ describe('exact JSON', () => {
     expect(() => fromExactJson('{"$length":1,"$items":[[1,2]]}')).toThrow(SyntaxError);
   });
 });
+
+it('a very long array with an undefined element is read back, with null in its place', () => {
+  const zeros = Array.from({ length: 2 ** 16 }, () => 0);
+  expect(fromExactJson(toExactJson([undefined, ...zeros]))).toEqual([null, ...zeros]);
+});

@@ -13,7 +13,7 @@ interface SparseArray {
  */
 const ESCAPED = -1;
 
-/** The maximum length of a sparse array. It exceeds that of any array indexed by node id. */
+/** The maximum length of a sparse array. It exceeds that of any array indexed by node id. In a longer one, undefined becomes null. */
 const MAX_LENGTH = 2 ** 16;
 
 /**
@@ -24,7 +24,8 @@ export function toExactJson(value: unknown): string {
   // The common case avoids a replacer function, which is many times slower.
   if (!needsReplacer(value)) return JSON.stringify(value);
   return JSON.stringify(value, (_key, item: unknown) => {
-    if (Array.isArray(item)) return item.includes(undefined) ? toSparse(item) : item;
+    if (Array.isArray(item))
+      return item.length <= MAX_LENGTH && item.includes(undefined) ? toSparse(item) : item;
     if (!isSparse(item)) return item;
     return { $length: ESCAPED, $items: Object.entries(item).filter(([, field]) => field !== undefined) };
   });

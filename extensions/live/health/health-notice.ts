@@ -4,7 +4,7 @@ import type { Report, ReportRequest } from '../machines/outcomes/earlier-release
 export type HealthNotice =
   | ReportRequest
   | Report
-  /** A follower tells its leader that it cannot apply a command. */
+  /** A follower tells its leader that it cannot apply commands now, and so must not lead. */
   | { readonly kind: 'suspended' }
   /** The leader has proof that this incarnation of the receiver lacks entries that it has acknowledged. */
   | { readonly kind: 'lost-entries'; readonly incarnation: number }

@@ -5,7 +5,7 @@ import { entryMark } from '../admission/entry-mark.ts';
 /** A committed entry. The last one of a term lacks its {@link entryMark}, because it may have been discarded. */
 export type Landmark = readonly [index: number, term: number, mark?: number];
 
-/** A leader's snapshot offer. Release 0.4.0 omits and ignores the landmarks. */
+/** A leader's snapshot offer. */
 export type MarkedOffer<M extends MachineTypes> = SnapshotRequest<M> & {
   readonly landmarks?: readonly Landmark[];
 };

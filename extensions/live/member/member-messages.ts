@@ -59,7 +59,8 @@ export class MemberMessages<M extends MachineTypes> {
       this.appends.onResponse(from, message);
       health.onAppendResponse(from, message);
     }
-    if (message.kind === 'timeout-now' && outcomes.suspension !== null) return;
+    if (message.kind === 'blank') outcomes.earlier.onBlank(message.node);
+    if (message.kind === 'timeout-now' && !outcomes.canLead) return;
     // The sender retries, as after a loss in the network.
     if (message.kind === 'ask' && runtime.isFull) return;
     if (message.kind === 'ask' || message.kind === 'answer') requests.receive(from, message);

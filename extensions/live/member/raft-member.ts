@@ -7,7 +7,7 @@ import type { Duration } from '../../../sim/index.ts';
 export interface MemberSettings<M extends MachineTypes> {
   /**
    * The replicated state machine, the same on all members. States, commands and results must be plain JSON. A command
-   * that throws changes nothing, and `propose` rejects with its error.
+   * that throws, or returns anything else, changes nothing, and `propose` rejects with its error.
    */
   readonly machine: Machine<M>;
   /**
@@ -78,8 +78,7 @@ export interface MemberMetrics extends NodeStatus {
   readonly refusedConnections: number;
   /**
    * Why it applies no further commands, or null if it does. A member is suspended if `apply` throws for a command that
-   * has succeeded on another member, or that comes from a higher `machineVersion`. It also waits at a command that
-   * throws if a lost leader may have acknowledged it.
+   * has succeeded on another member.
    */
   readonly suspension: string | null;
   /** The release of Lockstep that it runs, such as `0.5.0`. */
@@ -146,8 +145,8 @@ export interface RaftMember<M extends MachineTypes> {
   /**
    * Removes a member from the cluster. If it is running, it stops.
    *
-   * @throws {RaftError} on a timeout, for the last voter, or unless `force` is set, for a voter that may have acknowledged
-   * a command for which the others throw
+   * @throws {RaftError} on a timeout, for the last voter, or unless `force` is set, for a lost leader with Lockstep 0.5.0
+   * that may have acknowledged a command for which the others throw
    */
   remove(name: string, options?: { readonly force?: boolean }): Promise<void>;
   /**

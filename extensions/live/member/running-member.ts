@@ -71,7 +71,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly leadership = new Leadership({
     raft: () => this.raft,
     now: () => this.folder?.clock.now() ?? 0,
-    isSuspended: () => this.outcomes.suspension !== null,
+    isSuspended: () => !this.outcomes.canLead,
   });
   private readonly fetches: FetchChannel;
   private readonly certificates: IdentityWatcher;

@@ -1,24 +1,9 @@
-import { cpSync, renameSync, rmSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../member/testing/local-members.ts';
-import { versionedCluster } from '../testing/versioned-cluster.ts';
+import { powerLoss, versionedCluster } from '../testing/versioned-cluster.ts';
 import type { Kind, VersionedCluster } from '../testing/versioned-cluster.ts';
 
 const FAILED = { code: 'COMMAND_FAILED' };
-
-/** Copies all folders at once. The returned function stops the members, and leaves the folders as a power loss then would have. */
-function powerLoss({ local, members }: VersionedCluster): () => Promise<void> {
-  const filter = (path: string): boolean => !/\/(lock-\w+|process)$|\.new$/.test(path);
-  const names = Object.keys(members);
-  for (const name of names) cpSync(local.path(name), local.path(`${name}.lost`), { recursive: true, filter });
-  return async () => {
-    await Promise.all(Object.values(members).map((member) => member.stop()));
-    for (const name of names) {
-      rmSync(local.path(name), { recursive: true });
-      renameSync(local.path(`${name}.lost`), local.path(name));
-    }
-  };
-}
 
 /** Has all machines lose power when the leader `a` has responded to a word, which the others have not applied yet. */
 async function losePowerAfter(cluster: VersionedCluster, word: string): Promise<void> {

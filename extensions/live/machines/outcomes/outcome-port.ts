@@ -9,7 +9,7 @@ export interface OutcomePort {
   readonly version: number;
   /** Returns Raft's state. During a step, that is the state before it. */
   raft(): RaftState<MachineTypes>;
-  readonly network: Pick<PeerNetwork, 'heard' | 'notify'>;
+  readonly network: Pick<PeerNetwork, 'notify'>;
   nameOf(node: NodeIndex): string;
   /** Has Raft try again to apply the entry that the machine has postponed. */
   resume(): void;

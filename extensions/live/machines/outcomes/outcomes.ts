@@ -10,7 +10,7 @@ import type { Release } from './runs-ahead.ts';
 /** A client's request with a batch. Its `version` is the `machineVersion` of the member that proposes it. */
 export type BatchRequest = Extract<RaftRequest<MachineTypes>, { kind: 'command' }>;
 
-/** The interval at which a suspended member says so or tries to hand over, in milliseconds. */
+/** The interval at which a member that cannot lead says so or tries to hand over, in milliseconds. */
 const TICK_MS = 500;
 
 /**
@@ -38,6 +38,11 @@ export class Outcomes {
   /** Why this member applies and serves nothing, or null if it does. It still stores entries and votes. */
   get suspension(): string | null {
     return this.obstacle?.reason ?? null;
+  }
+
+  /** Whether this member could serve as the leader. It cannot while it is suspended, or builds its state again. */
+  get canLead(): boolean {
+    return this.obstacle === null && this.runner.isIntact;
   }
 
   start(): void {
@@ -124,7 +129,7 @@ export class Outcomes {
 
   private tick(): void {
     this.earlier.tick();
-    if (this.obstacle === null) return;
+    if (this.canLead) return;
     const raft = this.port.raft();
     if (isLeader(raft)) this.port.handOver();
     else this.port.network.notify(raft.leader, { kind: 'suspended' });

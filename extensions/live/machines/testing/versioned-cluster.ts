@@ -1,7 +1,9 @@
+import { cpSync, renameSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { MockInstance } from 'vitest';
 import type { MachineTypes } from '../../../../core/raft/index.ts';
 import type { RaftMember } from '../../member/raft-member.ts';
+import type { startMember } from '../../member/start-member.ts';
 import { LocalMembers, eventually } from '../../member/testing/local-members.ts';
 import { listMachine } from './list-machine.ts';
 
@@ -29,14 +31,38 @@ export interface VersionedCluster {
   /** Restarts a member with a version. By default, it declares that if the cluster does. */
   readonly run: (name: Name, version: number, declares?: boolean) => Promise<void>;
   readonly write: (words: readonly string[], via?: Name) => Promise<void>;
-  /** Returns the words in a member's own state. */
+  /** Returns the first word of each text in a member's own state. */
   readonly wordsAt: (name: Name) => Promise<unknown>;
   /** Waits until a member is suspended. */
   readonly suspensionOf: (name: Name) => Promise<unknown>;
 }
 
+/** Copies all folders at once. The returned function stops the members, and leaves the folders as a power loss then would have. */
+export function powerLoss({ local, members }: VersionedCluster): () => Promise<void> {
+  const filter = (path: string): boolean => !/\/(lock-\w+|process)$|\.new$/.test(path);
+  const names = Object.keys(members);
+  for (const name of names) cpSync(local.path(name), local.path(`${name}.lost`), { recursive: true, filter });
+  return async () => {
+    await Promise.all(Object.values(members).map((member) => member.stop()));
+    for (const name of names) {
+      rmSync(local.path(name), { recursive: true });
+      renameSync(local.path(`${name}.lost`), local.path(name));
+    }
+  };
+}
+
 /** Starts the members a, b and c with the given versions of the service, and makes a the leader. */
-export async function versionedCluster(
+export function versionedCluster(
+  kind: Kind,
+  isDeclared: boolean,
+  ...versions: number[]
+): Promise<VersionedCluster> {
+  return clusterOfReleases({}, kind, isDeclared, ...versions);
+}
+
+/** The same, with another release of Lockstep for some members. */
+export async function clusterOfReleases(
+  releases: Partial<Record<Name, typeof startMember>>,
   kind: Kind,
   isDeclared: boolean,
   ...versions: number[]
@@ -45,6 +71,7 @@ export async function versionedCluster(
   onTestFinished(() => warnings.mockRestore());
   const names = (['a', 'b', 'c'] as const).slice(0, versions.length);
   const local = await LocalMembers.named(...names);
+  for (const [name, start] of Object.entries(releases)) local.releases.set(name, start);
   const members = {} as Record<Name, RaftMember<Words>>;
   const hooks: VersionedCluster['hooks'] = {};
   async function run(name: Name, version: number, declares = isDeclared) {
@@ -72,7 +99,7 @@ export async function versionedCluster(
   };
   async function wordsAt(name: Name) {
     await lead(name);
-    return members[name].read('all');
+    return ((await members[name].read('all')) as string[]).map((word) => word.split(' ', 1).join());
   }
   const suspensionOf = (name: Name) =>
     eventually(() => expect(members[name].metrics().suspension).toContain('unknown new'));

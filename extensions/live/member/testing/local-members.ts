@@ -44,6 +44,8 @@ export class LocalMembers {
   readonly folder: string;
   /** The lines that the members have logged. */
   readonly lines: string[] = [];
+  /** The members that run another release from their next start on, with its `startMember`. */
+  readonly releases = new Map<string, typeof startMember>();
   private readonly members: Readonly<Record<string, string>>;
   private readonly running: Pick<RaftMember<WordList>, 'stop'>[] = [];
 
@@ -87,11 +89,13 @@ export class LocalMembers {
     machine: StreamingMachine<M>,
     others: Partial<Omit<MemberSettings<M>, 'machine'>> = {},
   ): Promise<RaftMember<M>> {
-    return this.kept(await startMember({ ...this.settings(name), ...others, machine }));
+    return this.kept(
+      await (this.releases.get(name) ?? startMember)({ ...this.settings(name), ...others, machine }),
+    );
   }
 
   async start(name: string, others: Partial<MemberSettings<WordList>> = {}): Promise<RaftMember<WordList>> {
-    return this.kept(await startMember({ ...this.settings(name), ...others }));
+    return this.kept(await (this.releases.get(name) ?? startMember)({ ...this.settings(name), ...others }));
   }
 
   private kept<M extends MachineTypes>(member: RaftMember<M>): RaftMember<M> {

@@ -18,7 +18,7 @@ export interface Special {
   readonly trustDomain?: string;
   readonly authority?: Authority;
   readonly to?: Date;
-  /** Whether it greets as releases before 0.4.0 do. */
+  /** Whether it greets as release 0.4.0 does. */
   readonly isOutdated?: boolean;
   /** Returns the incarnation that it reports, or null outside a cluster. Only incarnation 1 of each controller is a member. */
   readonly incarnation?: () => number | null;
@@ -68,7 +68,7 @@ export async function listening(
       const own = incarnation();
       const cluster = own === null ? null : { incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
       const standing = { ids: [1], isServing: false, isAlone: false, isLegacy: false, acknowledged: [] };
-      return { generation: null, isBlank: false, cluster, ...(!isOutdated && { standing }) } as Greeting;
+      return { generation: null, isBlank: false, cluster, standing, ...(isOutdated && { release: '0.4.0' }) };
     },
     review(_name, { cluster }) {
       const reported = cluster?.incarnation ?? null;

@@ -27,12 +27,13 @@ const EVENTS: readonly Event[] = [
   (plan, at, node) => plan.inject(at, { kind: 'isolate', node, for: plan.random.int(1, 4) * SECOND }),
 ];
 
-/** The first member runs the next version, also without saying so. The other may have to lead, and may be suspended. */
+/** The first member runs the next version, also without saying so. The other may have to lead, and is suspended until the end if a new command succeeds. */
 const upgrade: Event = (plan, at, host, other) => {
   plan.call(at - 3 * SECOND, host, 'upgradeService', plan.random.chance(0.7));
   plan.call(at + SECOND, CLIENT, 'transferTo', plan.random.pick([host, other, other]));
   plan.call(at + 2 * SECOND, CLIENT, 'write', host, plan.random.pick(['invalid', 'invalid', 'new-put']));
   plan.call(at + 3 * SECOND, CLIENT, 'write', other, 'new-put');
+  plan.call(LONG_FAULT_END - 2 * SECOND, CLIENT, 'upgradeEach');
 };
 
 /** Lets no command fail around an event, a single one that is in flight during it, or many. */

@@ -28,6 +28,9 @@ const MAX_STATEMENTS = 64;
 /** How long a leader waits for another member before it warns, in milliseconds. */
 const WARNING_MS = 3_000;
 
+/** How long an empty member that has asked to join is expected, in milliseconds. It asks again until it is a member. */
+const JOIN_MS = 10_000;
+
 /**
  * Finds the outcomes of the batches that a leader of an earlier release has appended. A member applies such a batch once
  * a committed statement covers it. A leader that inherits one without a statement runs it, and appends that.
@@ -48,6 +51,8 @@ export class EarlierBatches {
   private awaited: readonly NodeIndex[] = [];
   /** The leaders that this process has seen, by term. */
   private readonly leaders = new Map<number, NodeIndex>();
+  /** When each empty member has last asked to join. If it replaces a voter, that removes the voter first. */
+  private readonly joining = new Map<NodeIndex, number>();
 
   constructor(port: OutcomePort, outcomes: OwnOutcomes) {
     this.port = port;
@@ -116,6 +121,10 @@ export class EarlierBatches {
     return statements;
   }
 
+  onBlank(peer: NodeIndex): void {
+    this.joining.set(peer, performance.now());
+  }
+
   onNotice(from: NodeIndex, notice: ReportRequest | Report): void {
     if (notice.kind === 'get-failures') {
       void this.report(from, notice).then((report) => this.port.network.notify(from, report));
@@ -182,7 +191,7 @@ export class EarlierBatches {
     return null;
   }
 
-  /** Returns the other members that may have led since an entry was appended. A connected one may be replacing itself. */
+  /** Returns the other members that may have led since an entry was appended. A replacement stands for the lost one. */
   private leadersSince(raft: RaftState<MachineTypes>, index: number): NodeIndex[] {
     const { durable, configuration, fixed } = raft;
     const leaders = new Set<NodeIndex | undefined>();
@@ -191,7 +200,8 @@ export class EarlierBatches {
       if (term < durable.term) leaders.add(this.leaders.get(term));
     }
     const voters = configuration.members.filter(({ suffrage }) => suffrage !== 'learner').map(({ id }) => id);
-    return [...new Set([...voters, ...this.port.network.heard()])].filter(
+    const joining = [...this.joining].filter(([, at]) => performance.now() - at < JOIN_MS).map(([id]) => id);
+    return [...new Set([...voters, ...joining])].filter(
       (peer) => peer !== fixed.self && (leaders.has(peer) || leaders.has(undefined)),
     );
   }

@@ -41,6 +41,11 @@ export async function writeAndUpgrade(host: string): Promise<void> {
   await Promise.all(hosts.map((each) => send(each, 'POST /upgrade')));
 }
 
+/** Deploys the next version on each machine as soon as that runs. */
+export async function upgradeEach(): Promise<void> {
+  await Promise.all(hosts.map((host) => retry(`the upgrade of ${host}`, () => send(host, 'POST /upgrade'))));
+}
+
 const appliedIn = ({ text }: ApiResponse): number =>
   Number(/^lockstep_raft_applied_index (\d+)/m.exec(text)?.[1]);
 
