@@ -36,12 +36,12 @@ const BUGS = [
   },
   {
     name: 'issue 697',
-    version: '1.8.0',
+    version: '1.7.3',
     symptom: /(raft\d) does not catch up.*\1: follower in term (\d+);[^"]* of term (?!\2;)/,
   },
   {
     name: 'no leader',
-    version: '1.8.0',
+    version: '1.7.3',
     symptom: /All voters are connected.*disagree about the configuration/,
   },
 ];

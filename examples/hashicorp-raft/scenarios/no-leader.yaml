@@ -1,4 +1,5 @@
-# A failure that a seed has found in hashicorp/raft 1.8.0, after shrinking. dev/go-bugs/README.md explains it.
+# A failure that a seed has found in hashicorp/raft, after shrinking. It was last shown on 1.7.3.
+# dev/go-bugs/README.md explains it.
 name: no-leader
 summary: after two removals that never commit, three connected voters elect no leader again
 system: ../system.ts
