@@ -24,8 +24,12 @@ function* proposals(bug: Mutant, patched: PatchedCluster): Generator<string> {
     yield storedText(bug.id).replace(/^seed: .*$/m, `seed: ${seed}`);
   const scenario = scenarioNamed(bug.scenario);
   const search = { scenario, lastSeed: LAST_SEED, properties: propertiesOf(bug) ?? undefined };
-  for (const { seed, property } of failingSeeds(patched, search))
+  for (const { seed, property } of failingSeeds(patched, search)) {
+    // A regression is small already.
+    if (bug.scenario.endsWith('.yaml'))
+      yield textOf(bug, { scenario: { ...scenario, properties: [property] }, seed });
     for (const candidate of patched.shrunkFailures(scenario, seed, property)) yield textOf(bug, candidate);
+  }
 }
 
 /** Prints a scenario with one line for each key, fault and request. */
