@@ -1,5 +1,4 @@
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
@@ -44,11 +43,10 @@ function project(
         ...exclude,
       ],
       // The output of the command must be the same on GitHub, where it would print annotations, and on
-      // Windows, where it would print commands for PowerShell. The journals of checks stay out of the developer's home.
+      // Windows, where it would print commands for PowerShell.
       env: {
         GITHUB_ACTIONS: '',
         SHELL: process.env['SHELL'] ?? '/bin/sh',
-        XDG_STATE_HOME: join(tmpdir(), `lockstep-tests-${process.getuid?.()}`),
       },
       pool: 'threads',
       // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of

@@ -44,6 +44,9 @@ jobs:
           node-version: 26
           cache: npm
 
+      - name: Permit throwaway views
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+
       - name: Install micromamba
         if: matrix.job != 'gate'
         run: |

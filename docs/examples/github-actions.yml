@@ -27,6 +27,8 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
 
       - name: What failed before, and fresh seeds

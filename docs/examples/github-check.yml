@@ -26,6 +26,8 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - run: npm run migrate --if-present
       - run: npx --no-install lockstep check --in-place --disposable --experiments 2000 -- npm test

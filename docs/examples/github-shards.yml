@@ -23,6 +23,8 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
 
       - name: A part of the campaign
@@ -59,6 +61,8 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - uses: actions/download-artifact@v8
         with:

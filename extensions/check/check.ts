@@ -6,6 +6,7 @@ import { COMMAND, plainPaint } from '../../reports/index.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { expectWritable } from '../../runner/files/output-file.ts';
 import { addStepSummary } from '../../runner/files/step-summary.ts';
+import { REAL_FILES_WARNING, isMachineDisposable } from '../programs/api/sandbox.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { interruptible } from '../../runner/host/interrupt.ts';
@@ -77,7 +78,10 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
     : interruptible(host, (interrupt) =>
         checkInPlace({ ...request, ...inPlace, accepted, acceptFile: acceptFileOf(path) }, host, interrupt),
       ));
-  const report = request.accepts ? acceptAll(found, host) : found;
+  const warned = isMachineDisposable()
+    ? { ...found, warnings: [REAL_FILES_WARNING, ...(found.warnings ?? [])] }
+    : found;
+  const report = request.accepts ? acceptAll(warned, host) : warned;
   if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
   return report;
 }

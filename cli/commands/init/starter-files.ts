@@ -77,6 +77,8 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
+      # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
 ${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${exec} vitest run lockstep
         env:
           # Each commit tries other seeds, and the same ones when it is built again.

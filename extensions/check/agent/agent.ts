@@ -1,6 +1,5 @@
 import type { Channel } from './messages/channel.ts';
 import type { AgentSettings, HubApi, Identity } from './messages/messages.ts';
-import type { Seal } from './effects/seal.ts';
 import type { Isolation } from './isolation.ts';
 import type { OwnServers } from './own-servers.ts';
 import type { PendingWork } from './pending-work.ts';
@@ -11,7 +10,6 @@ export interface Agent {
   readonly identity: Identity;
   readonly hub: Channel<HubApi>;
   readonly isolation: Isolation;
-  readonly seal: Seal;
   readonly servers: OwnServers;
   readonly work: PendingWork;
 }

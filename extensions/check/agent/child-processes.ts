@@ -1,6 +1,5 @@
 import childProcess from 'node:child_process';
 import { basename, delimiter, dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import threads from 'node:worker_threads';
 import { ADDRESS_IN_PARAMETER } from './launch/database-urls.ts';
 import {
@@ -15,10 +14,6 @@ import type { Environment, Launch } from './launch/redirect-launch.ts';
 import { DISPOSABLE_ADVICE } from './messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { block } from './effects/block.ts';
-import { locate, unconfinedProgram } from './effects/confined-programs.ts';
-import type { Start } from './effects/confined-programs.ts';
-import { keepEsbuildFromWriting } from './effects/esbuild-service.ts';
-import { SEALED_VARIABLE } from './effects/seal.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';
 import { ISOLATED_VARIABLE } from './isolation.ts';
 import type { NativeClients } from './native-clients.ts';
@@ -28,7 +23,6 @@ import { patch } from './patch.ts';
 interface SpawnOptions {
   readonly file: string;
   readonly args: readonly string[];
-  readonly cwd?: string;
   readonly envPairs?: readonly string[];
 }
 
@@ -36,13 +30,11 @@ const PRISMA_ENGINE = /^(?:schema|migration|query)-engine/;
 /** A shell searches these folders if `PATH` is not set. It must find the shims first even then. */
 const DEFAULT_PATH =
   process.platform === 'win32' ? undefined : '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-/** This program runs in place of one that a sealed process must not start. */
-const NO_PROGRAM = { file: '/bin/sh', args: ['-c', ':'] };
 const HELP_OPTION = /^(?:--version|-V|--help|-\?)$/;
 
 /**
  * Makes each child process and thread load the agent, redirects all other programs, and blocks the start of
- * programs during experiments. A sealed process starts only the programs that cannot act outside the tests.
+ * programs during experiments.
  */
 export class ChildProcesses {
   private readonly agent: Agent;
@@ -65,8 +57,6 @@ export class ChildProcesses {
           args: rest,
           env: Object.fromEntries(pairs) as Environment,
         });
-        if (this.holdsBack({ file: options.file, args: rest, env, cwd: options.cwd ?? '' }))
-          return spawn({ ...options, file: NO_PROGRAM.file, args: [name, ...NO_PROGRAM.args] });
         const envPairs = Object.entries(env).map(([key, value]) => `${key}=${value}`);
         const result = spawn({ ...options, args: [name, ...args], envPairs });
         // Prisma also sends the schema, which may hold a URL, to the engine's input.
@@ -97,46 +87,24 @@ export class ChildProcesses {
         const given = (rest.find(Array.isArray) ?? []) as string[];
         const options =
           rest.find((arg) => typeof arg === 'object' && arg !== null && !Array.isArray(arg)) ?? {};
-        const {
-          env: own = process.env,
-          shell = name === 'execSync',
-          cwd = '',
-        } = options as childProcess.SpawnSyncOptions;
-        const isHeldBack = (program: string, args: readonly string[], env: Environment): boolean =>
-          this.holdsBack({ file: program, args, env, cwd: cwd instanceof URL ? fileURLToPath(cwd) : cwd });
-        if (basename(String(file)) === 'esbuild')
-          keepEsbuildFromWriting(this.agent, Reflect.get(options, 'input'));
-        // The program that runs instead would not read any input.
-        const idle = { ...options, input: undefined };
+        const { env: own = process.env, shell = name === 'execSync' } =
+          options as childProcess.SpawnSyncOptions;
         if (shell === false) {
           const { args, env } = this.prepare(String(file), { args: given.map(String), env: own });
-          return isHeldBack(String(file), given.map(String), env)
-            ? run(NO_PROGRAM.file, NO_PROGRAM.args, idle)
-            : run(file, args, { ...options, env });
+          return run(file, args, { ...options, env });
         }
-        const line = [file, ...given].join(' ');
-        const { args, env } = this.prepare('sh', { args: [line], env: own });
-        return isHeldBack('/bin/sh', ['-c', line], env) ? run(':', idle) : run(args[0], { ...options, env });
+        const { args, env } = this.prepare('sh', { args: [[file, ...given].join(' ')], env: own });
+        return run(args[0], { ...options, env });
       });
   }
 
-  /** A program that does not exist fails as usual. */
-  private holdsBack(start: Start): boolean {
-    const { seal } = this.agent;
-    const name = seal.isOn ? unconfinedProgram(start, (each) => seal.allowsProgram(each)) : undefined;
-    if (name === undefined || locate(start) === undefined) return false;
-    seal.holdBack({ kind: 'program', name });
-    return true;
-  }
-
   private withAgent(given: Environment): Environment {
-    const { settings, identity, seal } = this.agent;
+    const { settings, identity } = this.agent;
     const env = { ...given };
     const preload = `--require ${JSON.stringify(settings.agentFile)}`;
     if (env['NODE_OPTIONS']?.includes(preload) !== true)
       env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
     if (identity.worker !== null) env[WORKER_VARIABLE] = identity.worker;
-    if (seal.isOn) env[SEALED_VARIABLE] = '1';
     // By default, nyc instruments the code without a source map, so findings would have no source lines.
     if (env['NYC_CONFIG'] !== undefined)
       env['NYC_CONFIG'] = env['NYC_CONFIG'].replace('"produceSourceMap":false', '"produceSourceMap":true');

@@ -21,8 +21,8 @@ export interface ForeignConnection {
   protocol: 'unknown' | 'http' | 'http2' | 'smtp' | 'other';
   /** Whether the connection has been diverted to Lockstep's mail server, which discards all mail. */
   readonly isDiverted: boolean;
-  /** Whether the seal keeps the tests from this server too. */
-  readonly isSealedOff: boolean;
+  /** Whether the tests themselves may not use this server either. */
+  readonly isForbidden: boolean;
   /** The time of the last write or read, in monotonic milliseconds. */
   activeAt: number;
   awaitsReply: boolean;
@@ -85,14 +85,14 @@ export class Isolation {
   begin(): void {
     this.isOn = true;
     process.env[ISOLATED_VARIABLE] = this.layer;
-    for (const [socket, { protocol, isSealedOff }] of this.connections)
-      if (!isSealedOff && (protocol === 'smtp' || protocol === 'http2')) socket.destroy();
+    for (const [socket, { protocol, isForbidden }] of this.connections)
+      if (!isForbidden && (protocol === 'smtp' || protocol === 'http2')) socket.destroy();
   }
 
   end(): void {
     this.isOn = false;
     delete process.env[ISOLATED_VARIABLE];
-    for (const [socket, { isDiverted, isSealedOff }] of this.connections)
-      if (isDiverted && !isSealedOff) socket.destroy();
+    for (const [socket, { isDiverted, isForbidden }] of this.connections)
+      if (isDiverted && !isForbidden) socket.destroy();
   }
 }

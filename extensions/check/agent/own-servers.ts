@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { createHash } from 'node:crypto';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import { formatAddress } from './messages/messages.ts';
 import type { Address, OwnServer } from './messages/messages.ts';
 
 /** The functions are saved at startup, because tests may replace them. */
@@ -8,7 +9,6 @@ const { existsSync, writeFileSync } = fs;
 
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?|::ffff:127\.[\d.]+)$/;
 
-/** It is short, because the path of a socket has at most 108 bytes. */
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
 /** Whether a host is this machine. */
@@ -36,12 +36,18 @@ export class OwnServers {
     return [true, false].map((isHttp) => ({ port, isHttp })).find((each) => existsSync(this.fileOf(each)));
   }
 
-  /** Where a sealed process listens in place of a path, so that no socket of the user's is created or replaced. */
-  substituteFor(path: string): string {
-    return join(this.folder, digestOf(resolve(path)));
-  }
-
   private fileOf({ port, isHttp }: OwnServer): string {
     return join(this.folder, digestOf(`${port} ${isHttp}`));
   }
+}
+
+/** Whether a server is on this machine. */
+export const isLocal = (address: Address): boolean => 'path' in address || isLoopback(address.host);
+
+/** Whether the names of `--allow` include a server. A host without a port stands for all of its servers. */
+export function isAllowed(allowed: readonly string[], address: Address): boolean {
+  if ('path' in address) return allowed.includes(address.path);
+  return [address.host, ...(isLoopback(address.host) ? ['localhost', '127.0.0.1'] : [])].some(
+    (host) => allowed.includes(host) || allowed.includes(formatAddress({ ...address, host })),
+  );
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
+import { readRefusedServers } from '../in-place/command/refused-servers.ts';
 import { AgentProcess, COPY_ID, REQUEST_ID } from '../in-place/testing/agent-process.ts';
 import type { Tools } from '../in-place/testing/agent-tools.ts';
 import { eventually } from '../in-place/testing/eventually.ts';
@@ -238,8 +239,22 @@ describe('a server of the tests', () => {
   });
 });
 
-describe('a sealed process', () => {
-  const sealed = new AgentProcess({ isSealed: true });
+describe('a process on a disposable machine', () => {
+  const confined = new AgentProcess({ allowed: [] });
+
+  it('reaches no server that it has not started, and the run names that server', async () => {
+    const server = await echoServer();
+    expect(await confined.run(open, server.port, GET)).toContain('Lockstep blocks');
+    expect(server.count(GET)).toBe(0);
+    expect(readRefusedServers(confined.settings)).toEqual([`127.0.0.1:${server.port}`]);
+  });
+
+  it('has its mail discarded', async () => {
+    const server = await echoServer();
+    const file = '/node_modules/nodemailer/smtp-connection/index.js';
+    expect(await confined.run(open, server.port, 'EHLO', file)).toBe('220 sink');
+    expect(server.count('EHLO')).toBe(0);
+  });
 
   it.each([null, 'localhost'])('reaches its server on %s before that has announced itself', async (host) => {
     const echo = async ({ require }: Tools, port: number, name: string | null) => {
@@ -252,6 +267,6 @@ describe('a sealed process', () => {
           .finally(() => server.close()),
       );
     };
-    expect(await sealed.run(echo, await freePort(), host)).toBe('hello');
+    expect(await confined.run(echo, await freePort(), host)).toBe('hello');
   });
 });

@@ -1,8 +1,17 @@
+import { errorMonitor } from 'node:events';
+import fs from 'node:fs';
 import { Server as HttpServer } from 'node:http';
 import { Server, Socket } from 'node:net';
 import { encodeFrame } from './messages/frames.ts';
 import { formatAddress } from './messages/messages.ts';
-import type { Address, Greeting, OwnServer, Target, WriteOrigin } from './messages/messages.ts';
+import type {
+  Address,
+  ConnectionAttempt,
+  Greeting,
+  OwnServer,
+  Target,
+  WriteOrigin,
+} from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
 import type { Agent } from './agent.ts';
 import { now, sleep } from './clock.ts';
@@ -12,9 +21,14 @@ import type { CrashGuard } from './crashes.ts';
 import { databaseKindOf, isOpenedByPool, protocolOf, unsupportedDriverOf } from './drivers.ts';
 import { refuse } from './hub-link.ts';
 import type { ForeignConnection } from './isolation.ts';
+import type { NativeClients } from './native-clients.ts';
+import { isAllowed, isLocal } from './own-servers.ts';
 import { bytesOf, patch } from './patch.ts';
 import type { AnyFunction } from './patch.ts';
 import { callerFiles, callerNames, locate } from './stacks.ts';
+
+/** The function is saved at startup, because tests may replace it. */
+const { appendFileSync } = fs;
 
 const MAIL_PORTS = [25, 587, 1025, 2525];
 const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
@@ -35,17 +49,20 @@ interface Outgoing {
   context: RequestContext | undefined;
 }
 
-/** Redirects database connections through the hub, and keeps experiments and sealed processes from reaching foreign servers. */
+/** Redirects database connections through the hub, discards mail, and keeps experiments from foreign servers. */
 export class Sockets {
   private readonly agent: Agent;
   private readonly crashes: CrashGuard;
+  private readonly native: NativeClients;
+  private readonly noted = new Set<string>();
   private readonly outgoing = new WeakMap<Socket, Outgoing>();
   /** The servers that look up their host before they listen, each with the connections that wait for that. */
   private readonly starting = new Map<Server, (() => void)[]>();
 
-  constructor(agent: Agent, crashes: CrashGuard) {
+  constructor(agent: Agent, crashes: CrashGuard, native: NativeClients) {
     this.agent = agent;
     this.crashes = crashes;
+    this.native = native;
   }
 
   install(): void {
@@ -98,12 +115,9 @@ export class Sockets {
   }
 
   private connect(socket: Socket, args: unknown[], connect: AnyFunction): unknown {
-    const { settings, isolation, seal, servers } = this.agent;
+    const { settings, isolation, servers } = this.agent;
     const { address, callback } = parseConnectArguments(args);
     if (address === null) return connect(...args);
-    const substitute = 'path' in address ? { path: servers.substituteFor(address.path) } : null;
-    if (substitute !== null && servers.at(substitute) !== undefined)
-      return this.connect(socket, [substitute, callback], connect);
     const files = callerFiles();
     const connectTo = (port: number): unknown =>
       connect({ host: '127.0.0.1', port, noDelay: true }, callback);
@@ -139,9 +153,12 @@ export class Sockets {
       track({ to: 'own server', isHttp: own.isHttp });
       return connect(...args);
     }
-    const isSealedOff = seal.isOn && own === undefined && !seal.allowsServer(address);
+    const isPermitted = own !== undefined || isAllowed(settings.allowed, address);
+    // In a view, the kernel refuses the connection unless a program of the tests has started the server.
+    const isLeftToView = !isPermitted && settings.hasView && isLocal(address) && !isMail;
+    const isForbidden = !isPermitted && !isLeftToView;
     const [waiting] = this.starting.values();
-    if (isSealedOff && !isMail && waiting !== undefined) {
+    if (!isPermitted && !isMail && waiting !== undefined) {
       const context = contexts.getStore();
       Reflect.set(socket, 'connecting', true);
       waiting.push(
@@ -149,9 +166,9 @@ export class Sockets {
       );
       return socket;
     }
-    const isKeptIn = isSealedOff || isolation.applies;
+    const isKeptIn = isForbidden || isolation.applies;
     const isDiverted = isKeptIn && isMail && !('encrypted' in socket);
-    if (isSealedOff) seal.holdBack(isDiverted ? { kind: 'mail' } : { kind: 'connection', address });
+    if (isForbidden && !isDiverted) this.note({ address, wasRefused: true });
     if (isKeptIn && !isDiverted) return fail(socket, this.block(address));
     const isHttp2 = files.some((file) => /\/http2\/|\/grpc-js\//.test(file));
     const protocol = isMail ? 'smtp' : isHttp2 ? 'http2' : 'unknown';
@@ -159,13 +176,24 @@ export class Sockets {
       address,
       protocol,
       isDiverted,
-      isSealedOff,
+      isForbidden,
       activeAt: now(),
       awaitsReply: true,
     };
     track({ to: 'foreign server', connection });
     isolation.connections.set(socket, connection);
-    return isDiverted ? connectTo(settings.mailPort) : connect(...args);
+    if (isDiverted) return connectTo(settings.mailPort);
+    if (settings.hasView && !isLocal(address)) return connectTo(this.native.portFor({ allowed: address }));
+    if (isLeftToView)
+      socket
+        .once('connect', () => this.note({ address, wasRefused: false }))
+        .once(errorMonitor, () => this.note({ address, wasRefused: true }));
+    return connect(...args);
+  }
+
+  private note(attempt: ConnectionAttempt): void {
+    const line = `${JSON.stringify(attempt)}\n`;
+    if (this.noted.size < this.noted.add(line).size) appendFileSync(this.agent.settings.connectionFile, line);
   }
 
   private greeting(target: Target, isPooled: boolean): Greeting {
@@ -216,11 +244,11 @@ export class Sockets {
   private checkForeignWrite(connection: ForeignConnection, args: readonly unknown[]): Error | null {
     const { settings, isolation } = this.agent;
     const { address } = connection;
-    if ((isolation.applies || connection.isSealedOff) !== connection.isDiverted) return this.block(address);
+    if ((isolation.applies || connection.isForbidden) !== connection.isDiverted) return this.block(address);
     if (connection.protocol === 'unknown') {
       const bytes = bytesOf(args);
       const database = protocolOf(bytes);
-      if (database !== undefined)
+      if (database !== undefined && isAllowed(settings.allowed, address))
         return refuse(
           settings,
           `a client that Lockstep does not know connects to ${database} at ${formatAddress(address)}, so it cannot be redirected to a copy`,

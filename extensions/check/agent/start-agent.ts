@@ -1,4 +1,3 @@
-import { appendFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { restoreLaunch } from './launch/redirect-launch.ts';
 import type { AgentApi, AgentSettings, HubApi } from './messages/messages.ts';
@@ -7,11 +6,11 @@ import { ChildProcesses } from './child-processes.ts';
 import { RunnerClock } from './clock.ts';
 import { CopyServer } from './copy-server.ts';
 import { CrashGuard } from './crashes.ts';
-import { watchAddons } from './effects/addons.ts';
+import { divertAddons } from './effects/addons.ts';
 import { dropDatagrams } from './effects/datagrams.ts';
 import { Files } from './effects/files.ts';
 import { guardOtherProcesses } from './effects/other-processes.ts';
-import { Seal } from './effects/seal.ts';
+import { renameAcrossOverlays } from './renames.ts';
 import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub, identify } from './hub-link.ts';
 import { Isolation } from './isolation.ts';
@@ -30,8 +29,6 @@ import { TestRunner } from './test-runner.ts';
 export function start(settings: AgentSettings): void {
   restoreLaunch(process);
   const identity = identify();
-  const append = appendFileSync;
-  const seal = new Seal(settings, (effect) => append(settings.effectFile, `${JSON.stringify(effect)}\n`));
   const isolation = new Isolation();
   const work = new PendingWork();
   const clock = new RunnerClock();
@@ -81,7 +78,7 @@ export function start(settings: AgentSettings): void {
     ...identity,
   });
   const servers = new OwnServers(settings.serverFolder);
-  const agent: Agent = { settings, identity, isolation, seal, servers, work, hub };
+  const agent: Agent = { settings, identity, isolation, servers, work, hub };
   const script = process.argv[1] ?? '';
   const isVitest =
     /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
@@ -114,7 +111,7 @@ export function start(settings: AgentSettings): void {
     runner,
     testFiles,
     crashes,
-    new Sockets(agent, crashes),
+    new Sockets(agent, crashes, native),
     requests,
     native,
     new ChildProcesses(agent, native),
@@ -122,7 +119,8 @@ export function start(settings: AgentSettings): void {
     part.install();
   dropDatagrams(agent);
   guardOtherProcesses(agent);
-  watchAddons(agent, files);
+  divertAddons(files);
+  renameAcrossOverlays();
   installFrameworkHooks(requests);
   syncBuiltinESMExports();
 }

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { openGateway } from '../../programs/api/sandbox.ts';
+import { REAL_MACHINE, openGateway } from '../../programs/api/sandbox.ts';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { eventually } from '../in-place/testing/eventually.ts';
 import { RequestCollector } from '../record/request-collector.ts';
@@ -13,7 +13,7 @@ import { bundleAgent } from './bundle-agent.ts';
 async function recorded(test: string, { files = {}, options = [] as string[] } = {}) {
   const cwd = temporaryProject({ ...files, 'test.mjs': test, 'env-files.txt': '' });
   const collector = new RequestCollector(new Map());
-  const hub = await openGateway(cwd, (agent) => collector.accept(agent));
+  const hub = await openGateway(REAL_MACHINE, cwd, (agent) => collector.accept(agent));
   onTestFinished(() => hub.close());
   const envFileList = join(cwd, 'env-files.txt');
   writeFileSync(

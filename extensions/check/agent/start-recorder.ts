@@ -11,6 +11,7 @@ import type { Channel } from './messages/channel.ts';
 import type { RecorderApi, RecorderSettings } from './messages/messages.ts';
 import { recordOtherInjectors } from './other-injectors.ts';
 import { patch } from './patch.ts';
+import { renameAcrossOverlays } from './renames.ts';
 import { Requests } from './requests.ts';
 import { pathOf } from './source-lines.ts';
 
@@ -19,6 +20,8 @@ const ENV_FILE = /\.env(?:[._-][\w.-]+)?(?<!\.[cm]?[jt]s|\.json)$/;
 /** Installs the parts of the agent that a recording needs. The sandbox redirects the process's connections. */
 export function start({ hubPort, envFileList, observesStart }: RecorderSettings): void {
   const hub = connectToHub<RecorderApi>(hubPort, {});
+  renameAcrossOverlays();
+  syncBuiltinESMExports();
   if (observesStart) return reportListeners(hub);
   const readVariables = watchVariables();
   const requests = new Requests({

@@ -41,7 +41,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
     [
       '--allow <names>',
-      'with --in-place: let the tests use these servers, programs and folders in runs with experiments, separated by commas',
+      'with --in-place: let the tests reach these hosts, servers and sockets, separated by commas',
     ],
     ['--single-pass', 'with --in-place: never run the tests a second time'],
     [

@@ -14,7 +14,6 @@ import { Budget } from './budget/budget.ts';
 import { changedFiles } from './budget/changed-files.ts';
 import { Changes } from './budget/changes.ts';
 import { Explorer } from './experiments/explorer.ts';
-import { describeMissing } from './command/held-effects.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
 
@@ -105,7 +104,6 @@ async function runPasses(
     .runFirst(explorer, isStopped)
     .then(async (pass) => {
       if (!request.isSinglePass) await runFurtherPasses(explorer, passes, host);
-      if (passes.heldEffects.length > 0) await runAlone(request, explorer, passes, host);
       return pass;
     })
     .finally(() => progress.end());
@@ -119,6 +117,8 @@ async function runPasses(
     ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
     ...describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile).omissions,
   ];
+  // Tests that fail without a server may have left out any route.
+  const lacking = passes.obstacles.map((text) => `what the tests may have left out, because ${text}`);
   return {
     system: '',
     source: 'in-place',
@@ -137,9 +137,14 @@ async function runPasses(
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
-    omissions: [...unproven, ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY))],
+    omissions: [
+      ...unproven,
+      ...(passes.hasSucceeded ? [] : lacking),
+      ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
+    ],
     notes: [
       ...unproven,
+      ...lacking,
       ...passes.notes,
       ...explorer.coverage.notes,
       ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []),
@@ -181,34 +186,6 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
     // A probe runs only once, so the next pass gets past the fault that has stalled this one.
     if (!passes.hasLastStalled) return;
   }
-}
-
-/** Gives the tests the effects that the passes have held back, in a run without experiments. */
-async function runAlone(
-  { isSinglePass }: InPlaceRequest,
-  explorer: Explorer,
-  passes: TestPasses,
-  host: Host,
-): Promise<void> {
-  const { isStopped } = explorer.options;
-  const missing = describeMissing(passes.heldEffects);
-  if (isStopped()) return;
-  if (missing !== undefined) passes.notes.add(`what the tests may have left out, because ${missing}`);
-  if (passes.hasMisplacedFiles) {
-    passes.omitRunAlone('another run could overwrite a file that has been set aside');
-    return;
-  }
-  if (isSinglePass || passes.hasChangedOriginal) {
-    passes.omitRunAlone(
-      isSinglePass ? '--single-pass allows no run without experiments' : 'an original has changed',
-    );
-    return;
-  }
-  host.progress.notes(['Running it again without experiments, so that the tests have their own effects']);
-  explorer.coverage.beginRunAlone(
-    `only the run without experiments has reached it${missing === undefined ? ' (see tests.log)' : `, and ${missing}`}`,
-  );
-  await passes.runAlone(explorer, isStopped);
 }
 
 function findingsOf(

@@ -62,12 +62,11 @@ it('works through a pooler for a role that owns nothing, isolates the experiment
   const refused = await lockstep(directory, 'check', '--in-place', '--', `${servers.variables} ${line}`);
   expect(refused.stderr).toMatch(/a pooler[^]*--disposable/);
 
-  const paid = payments.count('/charges');
   const result = await servers.check(directory, line, '--disposable');
   expect(failedOutput(directory, result)).toBe('');
   expect(result).toMatchObject({ ids: [SHOP_RACE], warnings: [], uncompared: ['unreadable table secrets'] });
   expect(result.findings[0]?.repeat).toContain('--disposable');
-  expect(payments.count('/charges') - paid, "only the test's own").toBe(1);
+  expect(payments.count('/charges')).toBe(0);
   expect(servers.dump()).toEqual(before);
   expect(servers.redis('GET', 'runs')).toBe('5');
 });

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
+import { openTestView } from '../../programs/view/testing/open-test-view.ts';
 import { TestCommand } from './command/test-command.ts';
 import { InPlaceRun } from './in-place-run.ts';
 import { eventually } from './testing/eventually.ts';
+import { recordingServer } from './testing/recording-server.ts';
 
 const environment = { PATH: process.env.PATH, NODE_OPTIONS: '--no-warnings' };
 const SHIMS = '${PATH%%:*}';
@@ -14,8 +16,6 @@ const run = (line: string, limits = {}) =>
     { allowedHosts: [], isDisposable: false },
     { environment, directory: temporaryProject({}) },
   ).run(line, {
-    out: 'out',
-    isSealed: true,
     allowed: [],
     maxSilenceMs: 0,
     mayStartSlowly: true,
@@ -31,9 +31,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     hasTimedOut: false,
     hasSeenDatabase: false,
     connectionErrors: [],
-    heldEffects: [],
-    misplacedFiles: [],
-    fileNotes: [],
+    refusedServers: [],
     notes: [],
     testFiles: [],
     failure: null,
@@ -73,13 +71,15 @@ it('passes the output on without colours while the command runs', async () => {
 });
 
 it.runIf(process.platform === 'linux')('kills no process of another command', async () => {
-  const start = () => new TestCommand('exec sleep 60', temporaryProject({}), environment, () => undefined);
-  const pidOf = ({ processes }: TestCommand) => Number(processes?.[0]?.pid);
+  const { view, directory } = await openTestView();
+  const start = () =>
+    new TestCommand(view, 'echo $$; exec sleep 60', directory, environment, () => undefined);
   const [one, other] = [start(), start()];
-  const [ownPid, otherPid] = [pidOf(one), pidOf(other)];
+  await eventually(() => one.output.tail !== '' && other.output.tail !== '');
+  const [ownPid, otherPid] = [Number(one.output.tail), Number(other.output.tail)];
   one.killProcess(otherPid);
   one.killProcess(ownPid);
-  process.kill(otherPid, 'SIGTERM');
+  view.spawn(['/bin/sh', '-c', `kill ${otherPid}`], { cwd: directory });
   expect({ own: await one.ended, other: await other.ended }).toEqual({
     own: 'signal SIGKILL',
     other: 'signal SIGTERM',
@@ -87,9 +87,11 @@ it.runIf(process.platform === 'linux')('kills no process of another command', as
 });
 
 it.runIf(process.platform === 'linux')('lists and kills all processes of a command', async () => {
+  const { view, directory } = await openTestView();
   const command = new TestCommand(
+    view,
     'sleep 60 & echo $$ $! >&2; wait',
-    temporaryProject({}),
+    directory,
     environment,
     () => undefined,
   );
@@ -100,11 +102,52 @@ it.runIf(process.platform === 'linux')('lists and kills all processes of a comma
   const [shell, sleep] = command.output.tail.split(' ').map(Number);
   expect(new Set(command.processes)).toEqual(
     new Set([
-      { pid: shell, parent: process.pid, name: 'sh' },
+      { pid: shell, parent: expect.any(Number) as unknown, name: 'sh' },
       { pid: sleep, parent: shell, name: 'sleep' },
     ]),
   );
   command.kill();
   expect(await command.ended).toBe('signal SIGKILL');
   await eventually(() => command.processes.length === 0);
+});
+
+describe('the servers outside the view', () => {
+  const greeter = () => recordingServer((socket) => socket.end('hello\n'));
+  const fromNode = (address: object) =>
+    `node -e 'net.connect(${JSON.stringify(address)}).on("error", (error) => console.log(error.code)).pipe(process.stdout)'`;
+  const fromShell = (port: number) => `bash -c 'cat </dev/tcp/127.0.0.1/${port}' 2>/dev/null || echo refused`;
+
+  it('are refused for any program, and named for Node', async () => {
+    const { port } = await greeter();
+    const elsewhere = { host: 'api.pay.invalid', port: 443 };
+    expect(await run([fromNode({ port }), fromNode(elsewhere), fromShell(port)].join(';'))).toMatchObject({
+      output: 'ECONNREFUSED\nECONNREFUSED\nrefused\n',
+      refusedServers: [`localhost:${port}`, 'api.pay.invalid:443'],
+    });
+  });
+
+  it.each(['localhost:PORT', '127.0.0.1:PORT', 'localhost'])('are reached with --allow %s', async (name) => {
+    const { port } = await greeter();
+    const allowed = [name.replace('PORT', String(port))];
+    expect(await run(`${fromNode({ port })}; ${fromShell(port)}`, { allowed })).toMatchObject({
+      output: 'hello\nhello\n',
+      refusedServers: [],
+    });
+  });
+
+  it('leave their ports to the own servers of any program, which are not named although a test has waited for them', async () => {
+    const { port } = await greeter();
+    const server = `env -u NODE_OPTIONS ${process.execPath} -e 'net.createServer((client) => client.end("own")).listen(${port})'`;
+    const line = `${fromNode({ port })}; ${server} & until ${fromNode({ port })} | grep own; do :; done`;
+    expect(await run(line)).toMatchObject({ output: 'ECONNREFUSED\nown\n', refusedServers: [] });
+  });
+});
+
+it("lets each form of Node's rename move a folder of the disk, and a file from another overlay", async () => {
+  const directory = temporaryProject({ 'a/file': 'a', 'b/file': 'b', 'c/file': 'c', 'full/file': 'full' });
+  const code = `fs.renameSync("a", "one"); await fs.promises.rename("b", "two"); await util.promisify(fs.rename)("c", "three");
+    fs.writeFileSync("/dev/shm/upload", "d"); fs.renameSync("/dev/shm/upload", "one/upload");
+    await fs.promises.rename("full", "one").catch((error) => console.log(error.code));`;
+  const { output } = await run(`cd ${directory}; node -e '(async () => { ${code} })()'; ls -A; cat */*`);
+  expect(output).toBe('ENOTEMPTY\nfull\none\nthree\ntwo\nfulladcb');
 });

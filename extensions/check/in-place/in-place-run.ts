@@ -1,11 +1,12 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createServerFolder } from '../../programs/api/sandbox.ts';
+import { createServerFolder, openView } from '../../programs/api/sandbox.ts';
+import type { View } from '../../programs/api/sandbox.ts';
 import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
-import type { HeldEffect, TestFileEvent } from '../agent/messages/messages.ts';
-import { TestsLayer } from '../agent/effects/tests-layer.ts';
+import type { TestFileEvent } from '../agent/messages/messages.ts';
 import { layerFolderIn, writeAgentFiles } from './command/agent-files.ts';
+import { AllowedServers } from './command/allowed-servers.ts';
 import { DamagedProcesses } from './command/damaged-processes.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
@@ -15,24 +16,17 @@ import { DatabaseServers } from './databases/database-servers.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
 import { RequestWatcher } from './experiments/request-watcher.ts';
-import { readHeldEffects } from './command/held-effects.ts';
+import { readRefusedServers } from './command/refused-servers.ts';
 import { Hub } from './hub/hub.ts';
 import type { HubOwner, RequestHandler } from './hub/hub.ts';
 import type { Workspace } from './hub/workspace.ts';
-import { RunJournal } from './journal/run-journal.ts';
-import type { JournalEnd } from './journal/run-journal.ts';
 
 const POLL_MS = 100;
-const PUBLISHED: HeldEffect = { kind: 'published messages' };
 
 /** When a test command is ended, and who learns of its progress. */
 export interface RunOptions {
   readonly maxSilenceMs: number;
-  /** The folder of Lockstep's own output. */
-  readonly out: string;
-  /** Whether the run has experiments, and so no effect outside the tests. */
-  readonly isSealed: boolean;
-  /** The servers, programs and absolute paths that the tests may use all the same. */
+  /** The hosts, servers and sockets outside the view that the tests may use. */
   readonly allowed: readonly string[];
   /** Whether the command may take any time before its first request. */
   readonly mayStartSlowly: boolean;
@@ -43,7 +37,7 @@ export interface RunOptions {
 }
 
 /** The outcome of running a test command. */
-export interface RunEnd extends Partial<JournalEnd> {
+export interface RunEnd {
   /** A description of the command's exit, such as `exit code 1`, or null if Lockstep has ended it. */
   readonly exit: string | null;
   /** Whether Lockstep has ended the command after the longest allowed silence, although it had work left. */
@@ -54,14 +48,15 @@ export interface RunEnd extends Partial<JournalEnd> {
   readonly hasSeenDatabase: boolean;
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
-  readonly heldEffects: readonly HeldEffect[];
+  /** The addresses of the servers to which every connection of a Node process was refused. */
+  readonly refusedServers: readonly string[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
   readonly failure: { readonly error: unknown } | null;
 }
 
-/** One run of a test command with agents in its processes, from the start of the hub to the removal of the copies. */
+/** One run of a test command in a view of its own, with agents in its processes, from the start of the hub to the removal of the copies. */
 export class InPlaceRun implements HubOwner {
   readonly databases: DatabaseServers;
   /** What the user must know about their data. It is set when the run has ended. */
@@ -110,26 +105,29 @@ export class InPlaceRun implements HubOwner {
     const { hub, host } = this;
     const folder = createAgentFolder();
     hub.layerFolder = layerFolderIn(folder);
-    const { isSealed, allowed } = options;
-    hub.isSealed = isSealed;
+    const { allowed } = options;
+    const servers = new AllowedServers([...allowed, ...this.databases.disposableServers(line)]);
     let command: TestCommand | undefined;
-    let journal: RunJournal | undefined;
+    let view: View | undefined;
     try {
-      if (isSealed) journal = new RunJournal(host, options.out);
+      const { sockets, hosts } = servers;
+      view = hub.view = await openView({ folder, directory: host.directory, sockets, hosts }).catch(
+        asCommandError,
+      );
+      await servers.forwardInto(view);
       const { settings, environment } = await writeAgentFiles(
         folder,
         {
           ...(await hub.start()),
           token: hub.token,
           isDisposable: this.databases.isDisposable,
-          isSealed,
+          hasView: view.isThrowaway,
           allowed,
-          journalFolder: journal?.folder,
         },
         host,
       );
       const { args, env } = await hub.redirectShell({ args: [line], env: environment });
-      command = new TestCommand(args.join(' '), host.directory, env, (text) => {
+      command = new TestCommand(view, args.join(' '), host.directory, env, (text) => {
         try {
           options.onOutput(text);
         } catch (error) {
@@ -148,16 +146,16 @@ export class InPlaceRun implements HubOwner {
           hub.connectionErrors,
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
-        heldEffects: [...readHeldEffects(settings), ...(hub.hasHeldBackMessage ? [PUBLISHED] : [])],
-        ...journal?.close(new TestsLayer(settings), exit === 'exit code 0'),
+        refusedServers: readRefusedServers(settings),
         notes: [...this.notes],
         failure: this.failure,
       };
     } finally {
       command?.kill();
       hub.close();
+      await Promise.all([servers.close(), view?.close()]);
       while (this.isExperimenting) await sleep(POLL_MS);
-      this.warnings = [...(journal?.warnings ?? []), ...(await this.databases.finish())];
+      this.warnings = await this.databases.finish();
       rmSync(folder, { recursive: true, force: true });
     }
   }
@@ -201,6 +199,10 @@ function createAgentFolder(): string {
   try {
     return createServerFolder('lockstep-in-place-');
   } catch (error) {
-    throw new CommandError('system', messageOf(error), { cause: error });
+    return asCommandError(error);
   }
+}
+
+function asCommandError(error: unknown): never {
+  throw new CommandError('system', messageOf(error), { cause: error });
 }

@@ -9,7 +9,6 @@ import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopProject } from '.
 
 const servers = new ShopServers();
 const VISIT = "await withShop((post) => post('/visits'));";
-const ALLOW_CLIENT = ['--allow', 'client'];
 const REDIS = "const cache = new (require('ioredis'))(process.env.REDIS_URL);";
 
 async function passes(
@@ -44,7 +43,7 @@ async function refusal(
   return stderr;
 }
 
-it('repeats no mail and no payment, on new and on open connections, and through no child process', async () => {
+it('sends no mail and no payment, on new and on open connections, and names the routes that it could not check', async () => {
   const mail = await recordingServer();
   const payments = await recordingServer((socket) =>
     socket.on('data', () => socket.write('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')),
@@ -55,7 +54,7 @@ it('repeats no mail and no payment, on new and on open connections, and through 
     const send = () => mailer.sendMail({ from: 'shop@shop.example', to: 'ann@shop.example', text: 'Thanks.' });
     routes['/mail'] = visitAnd(send);
     routes['/late-mail'] = visitAnd(() => void setTimeout(() => send().catch(() => {}), 400));
-    routes['/pay'] = visitAnd(() => fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' }));
+    routes['/pay'] = visitAnd(() => fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' }).catch(() => {}));
     routes['/print'] = visitAnd(() => require('node:child_process').execSync('echo page >> printed'));
     await withShop(async (post) => {
       for (const path of ['/mail', '/pay', '/print', '/mail', '/late-mail']) await post(path);
@@ -63,12 +62,12 @@ it('repeats no mail and no payment, on new and on open connections, and through 
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
   const result = await servers.check(directory, 'node test.cjs');
   expect(failedOutput(directory, result)).toBe('');
-  expect(mail.count('Thanks.')).toBe(3);
-  expect(payments.count('POST /charges')).toBe(1);
-  expect(readFileSync(join(directory, 'printed'), 'utf8')).toBe('page\n');
+  expect(mail.count('Thanks.')).toBe(0);
+  expect(payments.count('POST /charges')).toBe(0);
+  expect(existsSync(join(directory, 'printed'))).toBe(false);
   expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail']);
   expect(result.unchecked.map(({ reason }) => reason).sort()).toEqual([
-    expect.stringContaining(`cannot use 127.0.0.1:${payments.port}`),
+    expect.stringContaining(`a connection to 127.0.0.1:${payments.port} is blocked`),
     expect.stringContaining('the start of sh is blocked'),
   ]);
 });
@@ -91,22 +90,29 @@ it('redirects any program, from a shell and from Node, and shows Node its own UR
     execSync('./client -U lockstep shop' + add, { env: { PGHOST: '127.0.0.1', PGPORT: new URL(process.env.DATABASE_URL).port } });
     await withShop(async (post) => assert.deepEqual(await post('/visits'), [200, { value: 3 }]));`,
     `${UNKNOWN_CLIENT} ./client $DATABASE_URL -c 'update counters set value = 0' && node test.cjs`,
-    ALLOW_CLIENT,
   ));
 
 it('refuses a program that uses a URL which cannot be redirected', async () => {
   const code = `require('node:child_process').execSync('./client $OTHER -c "truncate orders"', { env: { OTHER: process.env.DATABASE_URL + '?host=127.0.0.1' } });`;
-  expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`, ALLOW_CLIENT)).toMatch(
-    /the URL in OTHER[^]*--disposable/,
-  );
+  expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`)).toMatch(/the URL in OTHER[^]*--disposable/);
 });
 
-it('fails, and begins its report with a warning, if a program has changed the original', async () => {
+it('keeps a program that reads its server from a file away from the original', async () => {
+  const before = servers.dump();
+  const directory = shopProject(VISIT, { url: servers.url('shop') });
+  const line = `${UNKNOWN_CLIENT} node test.cjs; ./client $(cat url) -c 'update items set stock = 8'`;
+  expect(failedOutput(directory, await servers.check(directory, line))).toContain('Connection refused');
+  expect(servers.dump()).toBe(before);
+});
+
+it('fails, and begins its report with a warning, if an allowed connection has changed the original', async () => {
   const line = `${servers.variables} ${UNKNOWN_CLIENT} node test.cjs; ./client $(cat url) -c 'update items set stock = 8'`;
   const { code, stdout } = await lockstep(
     shopProject(VISIT, { url: servers.url('shop') }),
     'check',
     '--in-place',
+    '--allow',
+    new URL(servers.url('shop')).host,
     '--',
     line,
   );

@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { recordingServer } from './testing/recording-server.ts';
 import { SHOP_RACE, ShopServers, shopProject } from './testing/shop-servers.ts';
 
 const servers = new ShopServers();
@@ -119,22 +118,24 @@ it('is incomplete if each pass only gets to the next test that the experiments m
   });
 });
 
+/** Each pass has fresh files, so a server outside counts them. The expression `next` returns the number of this pass. */
+async function passCounter() {
+  let passes = 0;
+  const { port } = await recordingServer((socket) => socket.end(String((passes += 1))));
+  const next = `Number(await require('node:stream/consumers').text(require('node:net').connect(${port}, '127.0.0.1')))`;
+  return { next, options: ['--allow', `localhost:${port}`], passes: () => passes };
+}
+
 it.each([
   ['is not needed', 'process.exit(1)', '1000', true],
   ['fails', 'process.exit(1)', '25', false],
   ['hangs', `${FOREVER} await new Promise(() => {})`, '25', false],
   ['is refused', "await query('create foreign table remote () server other')", '25', false],
 ])('checks tests that cannot run twice, if a second run %s', async (_name, again, experiments, complete) => {
-  const directory = shopProject(`try { require('node:fs').mkdirSync('only-once'); } catch { ${again}; }
+  const { next, options } = await passCounter();
+  const directory = shopProject(`if (${next} > 1) { ${again}; }
     await withShop(testShop);`);
-  const result = await servers.check(
-    directory,
-    'node test.cjs',
-    '--experiments',
-    experiments,
-    '--allow',
-    './only-once',
-  );
+  const result = await servers.check(directory, 'node test.cjs', '--experiments', experiments, ...options);
   expect(result).toMatchObject({
     code: 1,
     ids: [SHOP_RACE],
@@ -146,26 +147,23 @@ it.each([
 });
 
 it('completes in a final pass what the first has put off, although the requests differ', async () => {
-  const directory = shopProject(`require('node:fs').appendFileSync('passes', '.');
-    await withShop(async (post) => { for (let count = 0; count < 4; count += 1) await post('/visits', { pid: process.pid }); });`);
-  const { probes } = await servers.check(directory, 'node test.cjs');
-  expect(
-    await servers.check(directory, 'node test.cjs', '--experiments', '35', '--allow', './passes'),
-  ).toMatchObject({
+  const { next, options, passes } = await passCounter();
+  const directory = shopProject(`const pass = ${next};
+    await withShop(async (post) => { for (let count = 0; count < 4; count += 1) await post('/visits', { pass }); });`);
+  const { probes } = await servers.check(directory, 'node test.cjs', ...options);
+  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35', ...options)).toMatchObject({
     complete: true,
     probes,
   });
-  expect(readFileSync(join(directory, 'passes'), 'utf8')).toBe('...');
+  expect(passes()).toBe(3);
 });
 
 it('completes with tests that always fail, and whose number of requests varies', async () => {
-  const directory = shopProject(`const fs = require('node:fs');
-    fs.appendFileSync('passes', '.');
-    await withShop(async (post) => { for (let left = [5, 4, 6][fs.statSync('passes').size - 1]; left > 0; left -= 1) await post('/visits'); });
+  const { next, options } = await passCounter();
+  const directory = shopProject(`const pass = ${next};
+    await withShop(async (post) => { for (let left = [5, 4, 6][pass - 1]; left > 0; left -= 1) await post('/visits'); });
     process.exit(1);`);
-  expect(
-    await servers.check(directory, 'node test.cjs', '--experiments', '35', '--allow', './passes'),
-  ).toMatchObject({
+  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35', ...options)).toMatchObject({
     complete: true,
     requests: 6,
   });

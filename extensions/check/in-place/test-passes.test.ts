@@ -131,6 +131,20 @@ describe('the passes over the tests', () => {
     }),
   );
 
+  it.each([
+    ['exit code 0', false],
+    ['exit code 1', true],
+  ])(
+    'name a refused server, which leaves the check incomplete only if the tests fail (%s)',
+    inVirtualTime(async (exit: string, isIncomplete: boolean) => {
+      const end = { exit, refusedServers: ['localhost:9000'] };
+      const { notes, omissions } = await check(scripted([1, end], [1, end]));
+      const note = expect.stringContaining('pass --allow localhost:9000 ') as unknown;
+      expect(notes).toContainEqual(note);
+      expect(omissions).toEqual(isIncomplete ? [note] : []);
+    }),
+  );
+
   it(
     'pass an internal error on',
     inVirtualTime(async () => {

@@ -5,14 +5,14 @@ import { duration, formatCount, printable } from '../../../reports/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { Interrupt } from '../../../runner/host/interrupt.ts';
-import type { HeldEffect } from '../agent/messages/messages.ts';
+import { explainViewErrors } from '../../programs/api/sandbox.ts';
 import { commandLine, lastLines } from '../record/command-output.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { openTestLog } from './command/test-log.ts';
 import { Refusal } from './databases/database-server.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
-import { describeEffect, describeMissing } from './command/held-effects.ts';
+import { describeRefused } from './command/refused-servers.ts';
 import { InPlaceRun } from './in-place-run.ts';
 import type { RunEnd } from './in-place-run.ts';
 
@@ -23,9 +23,6 @@ const SUCCESS = 'exit code 0';
 const MAX_PASSES = 3;
 /** Tests that can run twice send at least this part of their requests again. They may poll less often, or fail elsewhere. */
 const MIN_REPEATED_PART = 0.5;
-
-const FILES_ADVICE =
-  'In runs with experiments, only Node sees the files that Node writes. If another program needs them, pass --allow ./FOLDER.';
 
 const SYMPTOMS: Readonly<Record<Stall['symptom'], string>> = {
   blocked: 'its event loop was blocked',
@@ -39,7 +36,7 @@ export interface PassOptions extends DatabaseOptions {
   readonly out: string;
   /** How long working tests may go without a request or output. */
   readonly maxSilenceMs: number;
-  /** The servers, programs and paths that the tests may use in the passes with experiments too. */
+  /** The hosts, servers and sockets outside the view that the tests may use. */
   readonly allowed: readonly string[];
 }
 
@@ -57,8 +54,6 @@ const hasSucceeded = ({ exit, hasStalled }: Pass): boolean => exit === SUCCESS &
  *
  * `runFirst` comes first, and `check-in-place.ts` decides how often `runAgain` follows. That caller also
  * resets the listener's count of requests before each further pass, since it measures how far a pass gets.
- *
- * These passes are sealed. If they have held back any effect, `runAlone` follows, in which the tests have theirs.
  */
 export class TestPasses {
   /** The command as a line for the shell. */
@@ -73,8 +68,6 @@ export class TestPasses {
   mayHaveChangedOriginal = false;
   /** Whether an original database is known to have changed. No further pass then runs. */
   hasChangedOriginal = false;
-  /** Whether a pass has left one of the user's files set aside. Another run could overwrite it, so none follows. */
-  hasMisplacedFiles = false;
   /** It is false once a pass has timed out, been refused, changed an original, or failed much earlier than the first. */
   isRepeatable = true;
   private readonly options: PassOptions;
@@ -96,9 +89,16 @@ export class TestPasses {
     return Math.max(...this.passes.map(({ requests }) => requests));
   }
 
-  /** What the passes have kept from the world outside the tests. */
-  get heldEffects(): readonly HeldEffect[] {
-    return this.passes.flatMap(({ heldEffects }) => heldEffects);
+  /** Says what the tests have lacked because they have run in a view. */
+  get obstacles(): readonly string[] {
+    const refused = this.passes.flatMap(({ refusedServers }) => refusedServers);
+    const failed = this.hasSucceeded ? [] : this.passes.map(({ output }) => output);
+    return [...(refused.length > 0 ? [describeRefused(refused)] : []), ...explainViewErrors(failed.join())];
+  }
+
+  /** Whether the tests have succeeded in any pass. */
+  get hasSucceeded(): boolean {
+    return this.passes.some(hasSucceeded);
   }
 
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
@@ -131,8 +131,6 @@ export class TestPasses {
   /** Says why the passes have ended early, or why none has reached the end of the tests. */
   get whyCutShort(): string | undefined {
     const { passes, maxRequests, options } = this;
-    if (this.hasMisplacedFiles)
-      return 'the tests cannot run again until you have put back the files in the warning: set them aside and restore them in Node, or both in the shell, even if the tests fail';
     if (passes.some((pass) => hasSucceeded(pass) && pass.requests > 0)) return undefined;
     const furthest = passes.filter(({ requests, hasStalled }) => requests === maxRequests && !hasStalled);
     if (furthest.length === 0)
@@ -153,7 +151,7 @@ export class TestPasses {
     const pass = await this.run(listener, isStopped, this.logFile);
     if (this.interrupt.pressed()) return pass;
     expectNoFailure(pass);
-    expectRequests(pass, this.line, this.logFile);
+    expectRequests(pass, this);
     return pass;
   }
 
@@ -176,21 +174,6 @@ export class TestPasses {
       );
   }
 
-  /** Runs the tests with their real effects. The listener must start no experiment. It does not count as a pass. */
-  async runAlone(listener: RequestListener, isStopped: () => boolean): Promise<void> {
-    const logFile = joinPath(this.options.out, 'check', 'tests-alone.log');
-    const { failure } = await this.runOnce(listener, isStopped, logFile, false);
-    if (failure?.error instanceof Refusal)
-      this.notes.add(`the run of the tests without experiments, which was stopped: ${failure.error.message}`);
-    else if (failure !== null) throw failure.error;
-  }
-
-  /** Says in the report that the tests have not had their effects. */
-  omitRunAlone(reason: string): void {
-    const effects = [...new Set(this.heldEffects.map(describeEffect))].join(', ');
-    this.notes.add(`the tests' own ${effects}: held back, because ${reason}`);
-  }
-
   private reportStall({ pid, testFile, request, symptom }: Stall): void {
     const name = testFile === null ? `process ${pid}` : `the process of ${this.nameOf(testFile)}`;
     const text = `Lockstep ended ${name}, because ${SYMPTOMS[symptom]} after experiments with ${request}`;
@@ -208,26 +191,11 @@ export class TestPasses {
   }
 
   private async run(listener: RequestListener, isStopped: () => boolean, logFile: string): Promise<Pass> {
-    const earlierStalls = this.stalls.length;
-    const end = await this.runOnce(listener, isStopped, logFile, true);
-    const pass = { ...end, requests: listener.requests, hasStalled: this.stalls.length > earlierStalls };
-    this.passes.push(pass);
-    if (pass.hasTimedOut) this.isRepeatable = false;
-    return pass;
-  }
-
-  private async runOnce(
-    listener: RequestListener,
-    isStopped: () => boolean,
-    logFile: string,
-    isSealed: boolean,
-  ): Promise<RunEnd> {
     const { options, host, line, passes } = this;
+    const earlierStalls = this.stalls.length;
     const run = new InPlaceRun(listener, options, host);
     const end = await run.run(line, {
       maxSilenceMs: options.maxSilenceMs,
-      out: options.out,
-      isSealed,
       allowed: options.allowed.flatMap((name) =>
         name.includes('/') ? spellingsOf(name, host.directory) : name,
       ),
@@ -238,17 +206,16 @@ export class TestPasses {
     });
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
-    const { misplacedFiles = [], fileNotes = [] } = end;
-    if (fileNotes.length > 0) host.progress.notes(fileNotes.map((text) => printable(text)));
-    this.hasMisplacedFiles ||= misplacedFiles.length > 0;
-    if (this.hasChangedOriginal || this.hasMisplacedFiles) this.isRepeatable = false;
-    for (const warning of [...run.warnings, ...misplacedFiles]) this.warnings.add(warning);
+    if (this.hasChangedOriginal || end.hasTimedOut) this.isRepeatable = false;
+    for (const warning of run.warnings) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
-    return end;
+    const pass = { ...end, requests: listener.requests, hasStalled: this.stalls.length > earlierStalls };
+    passes.push(pass);
+    return pass;
   }
 }
 
-/** A client names a socket as it is configured, and the layers for files compare real paths. */
+/** A client names a socket as it is configured, and the view needs its absolute path. */
 function spellingsOf(path: string, directory: string): readonly string[] {
   const absolute = resolve(realpathSync(directory), path);
   return [path, absolute, ...(existsSync(absolute) ? [realpathSync(absolute)] : [])];
@@ -263,20 +230,15 @@ function expectNoFailure({ failure }: RunEnd): void {
 }
 
 function expectRequests(
-  { exit, output, requests, hasSeenDatabase, connectionErrors, heldEffects }: Pass,
-  line: string,
-  logFile: string,
+  { exit, output, requests, hasSeenDatabase, connectionErrors }: Pass,
+  { line, logFile, obstacles }: TestPasses,
 ): void {
   if (requests > 0 && hasSeenDatabase) return;
   const missing =
     requests === 0
       ? 'sent no HTTP request to a Node server'
       : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
-  const unusable = describeMissing(heldEffects);
-  const advice = [
-    ...(unusable === undefined ? [] : [`Note that ${unusable}.`]),
-    ...(heldEffects.some(({ kind }) => kind === 'file changes') ? [FILES_ADVICE] : []),
-  ];
+  const advice = obstacles.map((text) => `Note that ${text}.`);
   throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
     notes: [...lastLines(output), ...connectionErrors, ...advice, `The whole output is in ${logFile}.`],
   });

@@ -45,9 +45,10 @@ export async function realStartOf(call: ProgramCall): Promise<Migration> {
   };
 }
 
-/** The first program of a system, and its databases that can serve tests, by node name. */
+/** The programs of a system, of which the first is its service, and its databases that can serve tests, by node name. */
 export function partsOf({ system }: LoadedSystem): {
   readonly service: ProgramCall | undefined;
+  readonly programs: readonly ProgramCall[];
   readonly databases: ReadonlyMap<string, HasTestServer>;
 } {
   const nodes = system.build(system.generate(0), true).system.nodes.map(({ name, process }) => ({
@@ -55,8 +56,10 @@ export function partsOf({ system }: LoadedSystem): {
     process: process as Partial<HasTestServer> & { readonly call?: ProgramCall },
   }));
   const databases = nodes.filter(({ process }) => process.testServer !== undefined);
+  const programs = nodes.flatMap(({ process }) => process.call ?? []);
   return {
-    service: nodes.find(({ process }) => process.call !== undefined)?.process.call,
+    service: programs[0],
+    programs,
     databases: new Map(databases.map(({ name, process }) => [name, process as HasTestServer])),
   };
 }

@@ -5,7 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError } from '../../programs/api/project.ts';
 import type { ProgramCall } from '../../programs/api/project.ts';
-import { inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
+import { explainViewErrors, inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
 import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
 import { formatCount } from '../../../reports/index.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
@@ -14,6 +14,7 @@ import type { Host } from '../../../runner/host/host.ts';
 import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
 import { envFilesOf, partsOf, realStartOf, variablesOf } from './real-service.ts';
 import { commandLine, lastLines, lineByLine } from './command-output.ts';
+import { expectCurrentBuild } from './stale-build.ts';
 import { variablesSetByTests } from './test-variables.ts';
 import type { Variables } from '../project/env-file.ts';
 import { hidingPlaceholders } from '../project/placeholders.ts';
@@ -107,6 +108,8 @@ export async function recordTests(
         }
         const requests = await collector.requests();
         const notes = notesOn(requests, sandbox.ports().refused);
+        if (outcome !== null && outcome.failure !== null)
+          notes.push(...explainViewErrors(log).map((text) => `Note that ${text}.`));
         const [lossNote] = collector.losses.map(
           (first, _, { length }) => `the recording lacks ${formatCount(length, 'request')}, such as ${first}`,
         );
@@ -137,6 +140,8 @@ export async function recordTests(
               ],
             },
           );
+        const builder = startedService ? `${service.entry}' or '${line}` : line;
+        expectCurrentBuild({ command: builder, modules: sandbox.view.rebuiltModules() }, loaded, directory);
         if (outcome.failure !== null)
           notes.unshift(
             `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,

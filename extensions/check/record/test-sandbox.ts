@@ -2,7 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { readerOf } from '../experiments/state/stores.ts';
-import { Sandbox, createServerFolder, discardMail, openGateway } from '../../programs/api/sandbox.ts';
+import {
+  Sandbox,
+  createServerFolder,
+  discardMail,
+  openGateway,
+  openView,
+} from '../../programs/api/sandbox.ts';
 import type { Gateway, HasTestServer, TestServer } from '../../programs/api/sandbox.ts';
 import { bundleAgent } from '../agent/bundle-agent.ts';
 import type { Variables } from '../project/env-file.ts';
@@ -26,7 +32,7 @@ export interface TestSandbox {
 }
 
 /**
- * Starts a temporary server for each database node, calls `work`, and removes the servers again. `variables`
+ * Opens a view with a temporary server for each database node, calls `work`, and removes it all again. `variables`
  * are those of the service.
  */
 export async function inTestSandbox<T>(
@@ -40,12 +46,14 @@ export async function inTestSandbox<T>(
 ): Promise<T> {
   const folder = createServerFolder('lockstep-');
   const opened: { close(): void | Promise<void> }[] = [];
-  const gatewayTo = async (accept: (client: Socket) => void): Promise<Gateway> => {
-    const gateway = await openGateway(mkdtempSync(join(folder, 'g')), accept);
-    opened.push(gateway);
-    return gateway;
-  };
   try {
+    const view = await openView({ folder, directory });
+    opened.push(view);
+    const gatewayTo = async (accept: (client: Socket) => void): Promise<Gateway> => {
+      const gateway = await openGateway(view, mkdtempSync(join(folder, 'g')), accept);
+      opened.push(gateway);
+      return gateway;
+    };
     const servers = new Map<string, TestServer>();
     const gateways = new Map<ServerRole, Gateway>();
     const empty: string[] = [];
@@ -74,7 +82,7 @@ export async function inTestSandbox<T>(
       const gateway = gateways.get(role);
       return gateway === undefined ? [] : [[port, gateway.port] as const];
     });
-    const sandbox = new Sandbox(folder, sql ?? { port: 0, socket: join(folder, 'none') });
+    const sandbox = new Sandbox(view, folder, sql ?? { port: 0, socket: join(folder, 'none') });
     opened.push(sandbox);
     const collector = new RequestCollector(servers);
     const { port: hubPort } = await gatewayTo((agent) => collector.accept(agent));

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ProgramError } from '../../programs/api/project.ts';
+import { NoViewError } from '../../programs/api/sandbox.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
@@ -9,12 +10,13 @@ import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import { showingMigrations } from '../record/command-output.ts';
 import { partsOf } from '../record/real-service.ts';
+import { StaleBuildError, expectCurrentBuild } from '../record/stale-build.ts';
 import { startOnce } from './first-start.ts';
 import { guessService } from './guess-service.ts';
 import type { Guess } from './guess.ts';
 import { startsToTry } from './observe/choose-start.ts';
-import type { ObservedStart } from './observe/observed-start.ts';
 import { startForReal } from './observe/start-for-real.ts';
+import type { BuiltStart } from './observe/start-for-real.ts';
 import { LOCAL_ENV_FILE, envFileText, withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
 
@@ -62,7 +64,8 @@ export async function setUpService(host: SetupHost, testCommand = ''): Promise<S
 
 /** Throws an error of the set-up again, with the advice to try the form of `check` that needs none. */
 export function suggestInPlace(error: unknown): never {
-  if (!(error instanceof CommandError) || error.kind === 'interrupted') throw error;
+  if (!(error instanceof CommandError) || error.kind === 'interrupted' || error.cause instanceof NoViewError)
+    throw error;
   throw error.withNote('Or run the experiments inside your tests: lockstep check --in-place -- TEST COMMAND');
 }
 
@@ -88,12 +91,27 @@ async function writeSystem(host: SetupHost, testCommand: string): Promise<Servic
     try {
       write(candidate, host);
       const setup = await startSimulated(host, candidate);
+      if (observed !== null) expectCurrentBuild(observed.build, setup.loaded, host.directory);
       host.progress.notes(described(candidate, observed !== null));
       return announced(setup, host);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       errors.push(error);
     }
+  }
+  // An entry that only the view has is the likely cause of any error.
+  const entry = observed?.build.modules.find((module) =>
+    [module, module.replace(/\.\w+$/, '')].includes(observed.entry),
+  );
+  const stale =
+    errors.find((error) => error instanceof StaleBuildError) ??
+    (observed !== null && entry !== undefined
+      ? new StaleBuildError(observed.build.command, entry, host.directory)
+      : undefined);
+  if (stale !== undefined) {
+    // With this file, the next check would not run the start script, and would take the old build.
+    rmSync(resolve(host.directory, SYSTEM_FILE));
+    throw stale;
   }
   const [first = guess] = candidates;
   write(first, host);
@@ -105,7 +123,7 @@ async function writeSystem(host: SetupHost, testCommand: string): Promise<Servic
 async function observeStart(
   guess: Guess,
   host: SetupHost,
-): Promise<{ readonly observed: ObservedStart | null; readonly failures: readonly string[] }> {
+): Promise<{ readonly observed: BuiltStart | null; readonly failures: readonly string[] }> {
   const { directory, progress } = host;
   const failures: string[] = [];
   if (guess.startScripts.length === 0) return { observed: null, failures };
@@ -122,6 +140,9 @@ async function observeStart(
       failures.push(`On the real machine, ${started.problem}.`, ...started.output);
     }
   } catch (error) {
+    // Other platforms run no command of the project, and keep to the guess.
+    if (error instanceof NoViewError && process.platform === 'linux')
+      throw new CommandError('system', error.message, { cause: error });
     // The complete system fails in the same way, and its error names the file to correct.
     if (!(error instanceof CommandError || error instanceof ProgramError)) throw error;
   } finally {

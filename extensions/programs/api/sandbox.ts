@@ -1,4 +1,4 @@
-/* Runs a user's command in real processes, with temporary servers whose contents can be read. */
+/* Runs a user's command in a throwaway view, with temporary servers whose contents can be read. */
 
 export type { DatabaseContents } from '../databases/shared/contents/contents.ts';
 export type { HasTestServer, Snapshot, TestServer } from '../databases/shared/contents/test-server.ts';
@@ -11,3 +11,7 @@ export type { SandboxLaunch, SandboxResult } from '../databases/shared/migration
 export { bundleScript } from '../databases/shared/migration/script.ts';
 export { createServerFolder } from '../databases/shared/server-folder.ts';
 export { discardMail } from '../services/smtp/mail-sink.ts';
+export { NoViewError, explainViewErrors } from '../view/no-view-error.ts';
+export { LAUNCHER_NAME, openView } from '../view/open-view.ts';
+export { REAL_FILES_WARNING, REAL_MACHINE, isMachineDisposable } from '../view/view.ts';
+export type { View } from '../view/view.ts';

@@ -29,6 +29,8 @@ export interface ProgramCall {
   readonly options: ProgramOptions;
   /** The folder of the calling module. It is known once the node is loaded. */
   folder: string | undefined;
+  /** Returns the real files of the program's modules, once the node is loaded. */
+  moduleFiles?: (() => readonly string[]) | undefined;
 }
 
 /**
@@ -107,11 +109,15 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     ...placement,
   };
   const call: ProgramCall = { entry: file, options, folder: undefined };
-  const load = (
+  const load = async (
     folderOf: FolderOf = folderInStack,
     earlier?: EarlierRelease,
     patched?: PatchedFiles,
-  ): Promise<Code> => programCode(file, options, (call.folder = folderOf(calledHere)), earlier, patched);
+  ): Promise<Code> => {
+    const code = await programCode(file, options, (call.folder = folderOf(calledHere)), earlier, patched);
+    call.moduleFiles = code.moduleFiles;
+    return code;
+  };
   const process = createProgramProcess(load, invocation, state === undefined ? null : seen);
   const node = {
     ...process,

@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
 import type { Files } from './files.ts';
@@ -16,11 +15,8 @@ function isPlain(value: unknown): value is object {
   return Array.isArray(value) || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
 }
 
-/**
- * Reports the native code in this process that may write files. The agent does not see such a write, but it diverts the
- * paths that an experiment or a sealed process passes to a function of an addon.
- */
-export function watchAddons({ hub }: Agent, files: Files): void {
+/** Diverts the paths that an experiment passes to a function of an addon, so that native code sees the experiment's files. */
+export function divertAddons(files: Files): void {
   const diverted = (value: unknown, depth: number): unknown => {
     if (typeof value === 'string') return files.divertIfPath(value);
     if (depth > MAX_DEPTH || !isPlain(value)) return value;
@@ -39,16 +35,9 @@ export function watchAddons({ hub }: Agent, files: Files): void {
     load(...args);
     const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? basename(file);
     if (WRITES_NO_FILES.test(name) || file.includes('query_engine')) return;
-    void hub.call('loadedAddon', name);
     const exports = Object(module.exports) as object;
     for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(exports)))
       if (typeof value === 'function' && /^[a-z]/.test(key))
         Reflect.set(exports, key, new Proxy(value as AnyFunction, { apply }));
-  });
-  // The module warns that it is experimental, at once or when it is first used, and that is the only sign of its use.
-  patch(process, 'emitWarning', (_self, args, emit) => {
-    const [, name] = /^(WASI|FFI) is an experimental/.exec(String(args[0])) ?? [];
-    if (name !== undefined) void hub.call('loadedAddon', `node:${name.toLowerCase()}`);
-    return emit(...args);
   });
 }

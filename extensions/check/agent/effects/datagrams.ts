@@ -1,24 +1,12 @@
 import { Socket } from 'node:dgram';
 import type { Agent } from '../agent.ts';
-import type { Address } from '../messages/messages.ts';
 import { isLoopback } from '../own-servers.ts';
 import { bytesOf, patch } from '../patch.ts';
 
-/** Drops the datagrams of experiments, as a network may. The other code of a sealed process reaches its own sockets. */
-export function dropDatagrams({ isolation, seal }: Agent): void {
-  const ownPorts = new Map<Socket, number>();
-  const mayReach = (address: Address): boolean =>
-    seal.allowsServer(address) ||
-    ('host' in address && isLoopback(address.host) && [...ownPorts.values()].includes(address.port));
-  patch<Socket>(Socket.prototype, 'emit', (socket, args, emit) => {
-    if (args[0] === 'listening') ownPorts.set(socket, socket.address().port);
-    if (args[0] === 'close') ownPorts.delete(socket);
-    return emit(...args);
-  });
+/** Drops the datagrams of experiments, and those to other machines, as a network may. A view would make them fail. */
+export function dropDatagrams({ isolation }: Agent): void {
   patch<Socket>(Socket.prototype, 'send', (socket, args, send) => {
-    if (!isolation.divertsEffects && (!seal.isOn || mayReach(destinationOf(socket, args))))
-      return send(...args);
-    seal.holdBack({ kind: 'datagrams' });
+    if (!isolation.divertsEffects && isLoopback(hostOf(socket, args))) return send(...args);
     const callback = args.findLast((arg) => typeof arg === 'function');
     const size = [args[0]].flat().reduce<number>((sum, chunk) => sum + bytesOf([chunk]).length, 0);
     if (callback !== undefined) queueMicrotask(() => void Reflect.apply(callback, undefined, [null, size]));
@@ -27,13 +15,12 @@ export function dropDatagrams({ isolation, seal }: Agent): void {
 }
 
 /** A socket that is not connected takes the port and the host after the message, or after its offset and length. */
-function destinationOf(socket: Socket, [, ...args]: readonly unknown[]): Address {
+function hostOf(socket: Socket, [, ...args]: readonly unknown[]): string {
   try {
-    const { address: host, port } = socket.remoteAddress();
-    return { host, port };
+    return socket.remoteAddress().address;
   } catch {
     const hasRange = Boolean(args[2]) && typeof args[2] !== 'function';
-    const [port, host] = args.slice(hasRange ? 2 : 0);
-    return { host: typeof host === 'string' && host !== '' ? host : 'localhost', port: Number(port) };
+    const host = args[hasRange ? 3 : 1];
+    return typeof host === 'string' && host !== '' ? host : 'localhost';
   }
 }

@@ -26,16 +26,8 @@ export function entryAt(path: string): Stats | undefined {
   }
 }
 
-/** What lies below a layer. */
-export interface LayerOptions {
-  /** Another layer. By default, it is the real file system. */
-  readonly base?: FileLayer;
-  /** Whether a path is changed in place, and never taken into the layer. */
-  readonly isDirect?: (path: string) => boolean;
-}
-
 /**
- * A copy-on-write layer over the file system, or over another layer.
+ * A copy-on-write layer over the file system, which gives each experiment the files that the tests have.
  *
  * The layer _owns_ a path, with all below it, once an operation has been about to change it. The truth about such a path
  * is under `files/`, also that it does not exist. `owned/` has a file for each owned path, and so a directory for each
@@ -47,33 +39,15 @@ export class FileLayer {
   private readonly folder: string;
   private readonly files: string;
   private readonly marks: string;
-  private readonly base: FileLayer | undefined;
-  readonly isDirect: (path: string) => boolean;
 
-  constructor(folder: string, { base, isDirect = () => false }: LayerOptions = {}) {
-    this.base = base;
-    this.isDirect = isDirect;
+  constructor(folder: string) {
     this.folder = folder;
     this.files = join(folder, 'files');
     this.marks = join(folder, 'owned');
   }
 
   get isEmpty(): boolean {
-    return !existsSync(this.marks) && this.base?.isEmpty !== false;
-  }
-
-  /** Whether the layer has anything to show for its changes. A file that has been created and removed does not count. */
-  get hasChanges(): boolean {
-    return this.ownedPaths.some((path) => (this.entry(path) ?? entryAt(this.below(path))) !== undefined);
-  }
-
-  /** The topmost paths that the layer owns. */
-  get ownedPaths(): readonly string[] {
-    const ownedIn = (path: string): readonly string[] =>
-      entryAt(this.marks + path)?.isDirectory() === true
-        ? readdirSync(this.marks + path).flatMap((name) => ownedIn(join(path, name)))
-        : [path];
-    return existsSync(this.marks) ? ownedIn('/') : [];
+    return !existsSync(this.marks);
   }
 
   /** Whether a location is in this layer itself. */
@@ -106,13 +80,12 @@ export class FileLayer {
 
   /** Returns where a path is to be read. */
   locate(path: string): string {
-    return this.stateOf(path) === 'owned' ? this.files + path : this.below(path);
+    return this.stateOf(path) === 'owned' ? this.files + path : path;
   }
 
   /** Returns the path that a location in the layer stands for. Any other path stays as it is. */
   outside(location: string): string {
-    if (location.startsWith(`${this.files}/`)) return location.slice(this.files.length);
-    return this.base?.outside(location) ?? location;
+    return location.startsWith(`${this.files}/`) ? location.slice(this.files.length) : location;
   }
 
   entry(path: string): Stats | undefined {
@@ -122,12 +95,12 @@ export class FileLayer {
   /** Returns where a whole tree is to be read. */
   tree(path: string): string {
     if (this.stateOf(path) === 'owned') return this.files + path;
-    return this.isMixed(path) ? this.own(path, 'kept') : this.below(path);
+    return this.stateOf(path) === 'mixed' ? this.own(path, 'kept') : path;
   }
 
   /** Returns a directory whose entries have the names and the types of those at a path. */
   listing(path: string): string {
-    if (!this.isMixed(path)) return this.locate(path);
+    if (this.stateOf(path) !== 'mixed') return this.locate(path);
     const listing = this.scratch();
     for (const name of this.namesIn(path)) {
       const entry = this.entry(join(path, name));
@@ -140,7 +113,7 @@ export class FileLayer {
 
   namesIn(directory: string): readonly string[] {
     const state = this.stateOf(directory);
-    const names = state === 'owned' ? readdirSync(this.files + directory) : this.namesBelow(directory);
+    const names = readdirSync(state === 'owned' ? this.files + directory : directory);
     if (state !== 'mixed') return names;
     return [...new Set([...names, ...readdirSync(this.marks + directory)])].filter(
       (name) => this.entry(join(directory, name)) !== undefined,
@@ -160,9 +133,8 @@ export class FileLayer {
    */
   own(path: string, content: Content): string {
     if (this.stateOf(path) === 'owned') return this.files + path;
-    if (this.isDirect(path)) return path;
     const parent = dirname(path);
-    if (entryAt(this.below(parent))?.isDirectory() !== true) this.own(parent, 'kept');
+    if (entryAt(parent)?.isDirectory() !== true) this.own(parent, 'kept');
     else {
       mkdirSync(this.files + parent, { recursive: true });
       this.copy(path, content, { ...MAX_COPIED });
@@ -174,8 +146,7 @@ export class FileLayer {
   /** Returns the location of a new entry whose name is not known yet. The caller then marks it. */
   beside(path: string): string {
     const parent = dirname(path);
-    if (this.stateOf(parent) !== 'owned' && this.isDirect(path)) return path;
-    if (this.stateOf(parent) !== 'owned' && entryAt(this.below(parent))?.isDirectory() === true)
+    if (this.stateOf(parent) !== 'owned' && entryAt(parent)?.isDirectory() === true)
       mkdirSync(this.files + parent, { recursive: true });
     return this.files + path;
   }
@@ -183,27 +154,13 @@ export class FileLayer {
   /** Declares that the layer has the truth about a path. */
   mark(path: string): void {
     const state = this.stateOf(path);
-    if (state === 'owned' || this.isDirect(path)) return;
+    if (state === 'owned') return;
     if (state === 'mixed') rmSync(this.marks + path, { recursive: true });
     mkdirSync(this.marks + dirname(path), { recursive: true });
     writeFileSync(this.marks + path, '');
   }
 
-  private below(path: string): string {
-    return this.base?.locate(path) ?? path;
-  }
-
-  private namesBelow(directory: string): readonly string[] {
-    return this.base?.namesIn(directory) ?? readdirSync(directory);
-  }
-
-  /** Whether the entries of a directory are not all in one place. */
-  private isMixed(path: string): boolean {
-    const state = this.stateOf(path);
-    return state === 'mixed' || (state === 'real' && this.base?.isMixed(path) === true);
-  }
-
-  /** A `mixed` directory is in the base, and has an owned path below it. */
+  /** A `mixed` directory is real, and has an owned path below it. */
   private stateOf(path: string): 'real' | 'mixed' | 'owned' {
     for (let end = 0; end >= 0;) {
       end = path.indexOf('/', end + 1);
@@ -216,8 +173,7 @@ export class FileLayer {
 
   /** Copies what is still real at a path. A device, a pipe or a socket becomes an empty file. */
   private copy(path: string, content: Content, left: { bytes: number; entries: number }): void {
-    const source = this.below(path);
-    const [entry, location] = [entryAt(source), this.files + path];
+    const [entry, location] = [entryAt(path), this.files + path];
     if (entry === undefined || this.stateOf(path) === 'owned') return;
     const isCopied =
       entry.isFile() && (content === 'kept' || (content === 'appended' && entry.size <= MAX_APPENDED_BYTES));
@@ -227,14 +183,14 @@ export class FileLayer {
     if (entry.isDirectory()) {
       mkdirSync(location, { recursive: true });
       if (content === 'kept')
-        for (const name of this.namesBelow(path)) this.copy(join(path, name), content, left);
+        for (const name of readdirSync(path)) this.copy(join(path, name), content, left);
       return;
     }
     // A copy that has failed half-way may have left a link here.
     rmSync(location, { force: true });
-    if (entry.isSymbolicLink()) symlinkSync(readlinkSync(source), location);
+    if (entry.isSymbolicLink()) symlinkSync(readlinkSync(path), location);
     else if (isCopied) {
-      copyFileSync(source, location, constants.COPYFILE_FICLONE);
+      copyFileSync(path, location, constants.COPYFILE_FICLONE);
       utimesSync(location, entry.atime, entry.mtime);
     } else writeFileSync(location, '', { mode: entry.mode });
   }

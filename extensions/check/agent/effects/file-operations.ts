@@ -9,8 +9,6 @@ export type Diversion = (layer: FileLayer, path: string, args: readonly unknown[
 export interface FileOperation {
   /** The diversion of each argument that is a path. */
   readonly paths?: readonly (Diversion | null)[];
-  /** How it takes the content at its first path, which may then end up in a backup. */
-  readonly source?: 'read' | 'copied';
   /** Whether it changes the file whose descriptor is its first argument. */
   readonly changesDescriptor?: true;
   /** What it returns, if that needs to be known. A new entry has a random name, and a file comes with its descriptor. */
@@ -126,18 +124,18 @@ const CHANGES_DESCRIPTOR: FileOperation = { changesDescriptor: true };
  * supported versions of Node. One that is missing here is blocked during experiments.
  */
 export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
-  CpDirJob: { source: 'copied', paths: [readTree, copyInto] },
-  ReadFileJob: { source: 'read', paths: [open(1)] },
+  CpDirJob: { paths: [readTree, copyInto] },
+  ReadFileJob: { paths: [open(1)] },
   WriteFileJob: { paths: [open(1)] },
   access: { paths: [read(true)] },
   chmod: { paths: [changeAttributes(true)] },
   chown: { paths: [changeAttributes(true)] },
   close: HARMLESS,
-  copyFile: { source: 'copied', paths: [read(true), write] },
+  copyFile: { paths: [read(true), write] },
   // It creates the parent of the destination.
   cpSyncCheckPaths: { paths: [read(false), change(false)] },
-  cpSyncCopyDir: { source: 'copied', paths: [readTree, copyInto] },
-  cpSyncOverrideFile: { source: 'copied', paths: [read(true), unlink] },
+  cpSyncCopyDir: { paths: [readTree, copyInto] },
+  cpSyncOverrideFile: { paths: [read(true), unlink] },
   existsSync: { paths: [read(true)] },
   fchmod: CHANGES_DESCRIPTOR,
   fchown: CHANGES_DESCRIPTOR,
@@ -152,22 +150,22 @@ export const FILE_OPERATIONS: Readonly<Record<string, FileOperation>> = {
   internalModuleStat: { paths: [read(true), read(true)] },
   lchown: { paths: [changeAttributes(false)] },
   legacyMainResolve: HARMLESS,
-  link: { source: 'copied', paths: [change(false), change(false)] },
+  link: { paths: [change(false), change(false)] },
   lstat: { paths: [read(false)] },
   lutimes: { paths: [changeAttributes(false)] },
   mkdir: { paths: [makeDirectory], result: 'path' },
   mkdtemp: { paths: [makeTemporary], result: 'new directory' },
   mkstemp: { paths: [makeTemporary], result: 'new file' },
-  open: { source: 'read', paths: [open(1)], result: 'descriptor' },
-  openFileHandle: { source: 'read', paths: [open(1)], result: 'descriptor' },
+  open: { paths: [open(1)], result: 'descriptor' },
+  openFileHandle: { paths: [open(1)], result: 'descriptor' },
   read: HARMLESS,
   readBuffers: HARMLESS,
-  readFileUtf8: { source: 'read', paths: [open(1)] },
+  readFileUtf8: { paths: [open(1)] },
   readdir: { paths: [list] },
   readdirRecursive: { paths: [readTree] },
   readlink: { paths: [read(false)] },
   realpath: { paths: [read(true)], result: 'path' },
-  rename: { source: 'copied', paths: [change(false), change(false)] },
+  rename: { paths: [change(false), change(false)] },
   rmSync: { paths: [removeTree] },
   rmdir: { paths: [removeDirectory] },
   stat: { paths: [read(true)] },

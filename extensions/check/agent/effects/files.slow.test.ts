@@ -9,7 +9,6 @@ import type { Tools } from '../../in-place/testing/agent-tools.ts';
 import { stateOfFiles } from '../../in-place/testing/canary.ts';
 
 const tests = new AgentProcess();
-const sealed = new AgentProcess({ isSealed: true });
 const TREE = { a: 'one', 'b/a': 'two', 'b/b/a': 'three', c: '-> b', 'b/c': '-> ../a' };
 
 /** Runs operations in a folder, and returns their results or error codes, followed by the whole tree. */
@@ -88,81 +87,6 @@ it('shows an experiment the same files as the real file system would, and change
     }),
     { seed: 1, numRuns: 150 },
   ));
-
-it("shows a sealed process its own changes, and an experiment's only to that experiment", () =>
-  fc.assert(
-    fc.property(fc.array(operation, { minLength: 6, maxLength: 16 }), async (operations) => {
-      const [diverted, real] = [temporaryProject(TREE), temporaryProject(TREE)];
-      const before = stateOfFiles(diverted);
-      const tools = { require: createRequire(import.meta.url) };
-      const ofTests = operations.splice(0, operations.length / 2);
-      const [results, tree] = await operate(tools, real, ofTests);
-      expect(await sealed.run(operate, diverted, ofTests)).toEqual([results, tree]);
-      expect(await sealed.copy(operate, diverted, operations)).toEqual(
-        await operate(tools, real, operations),
-      );
-      expect(await sealed.run(operate, diverted, [])).toEqual([[], tree]);
-      expect(stateOfFiles(diverted)).toEqual(before);
-    }),
-    { seed: 1, numRuns: 150 },
-  ));
-
-it('lets a sealed process load the modules that it has written', async () => {
-  const folder = temporaryProject({});
-  const build = ({ require }: Tools, own: string) => {
-    const fs = require('node:fs');
-    fs.mkdirSync(`${own}/dist`);
-    fs.writeFileSync(`${own}/dist/a.js`, 'exports.a = 1');
-    fs.writeFileSync(`${own}/dist/b.js`, "console.log(String(require('./a').a + 1))");
-    const { stdout, stderr } = require('node:child_process').spawnSync(process.execPath, [
-      `${own}/dist/b.js`,
-    ]);
-    return [require(`${own}/dist/a`), String(stdout) + String(stderr)];
-  };
-  expect(await sealed.run(build, folder)).toEqual([{ a: 1 }, '2\n']);
-  expect(stateOfFiles(folder)).toEqual([]);
-});
-
-it("lets a sealed process use its server at a path, and leaves the user's file there alone", async () => {
-  const folder = temporaryProject({ socket: 'own' });
-  const before = stateOfFiles(folder);
-  const greet = async ({ require }: Tools, path: string) => {
-    const [fs, net, events] = [require('node:fs'), require('node:net'), require('node:events')];
-    fs.rmSync(path);
-    const server = net.createServer((client) => client.end('hello')).listen(path);
-    await events.once(server, 'listening');
-    fs.chmodSync(path, 0o660);
-    const greeting = String(await events.once(net.connect(path), 'data'));
-    server.close();
-    return greeting;
-  };
-  expect(await sealed.run(greet, join(folder, 'socket'))).toBe('hello');
-  expect(stateOfFiles(folder)).toEqual(before);
-});
-
-it("keeps esbuild's service from writing a file for a sealed process", async () => {
-  const folder = temporaryProject({});
-  const bundle = async ({ require }: Tools, esbuild: string, outfile: string) => {
-    const { build } = require<{ build(this: void, options: object): Promise<{ errors: unknown[] }> }>(
-      esbuild,
-    );
-    return (await build({ stdin: { contents: 'alert(1)' }, outfile })).errors;
-  };
-  const esbuild = createRequire(import.meta.url).resolve('esbuild');
-  expect(await sealed.run(bundle, esbuild, join(folder, 'app.js'))).toEqual([]);
-  expect(stateOfFiles(folder)).toEqual([]);
-});
-
-it('gives a sealed process a temporary folder that a native program can use', async () => {
-  const share = ({ require }: Tools) => {
-    const folder = require('node:fs').mkdtempSync(
-      `${require<{ tmpdir(): string }>('node:os').tmpdir()}/data-`,
-    );
-    require('node:fs').writeFileSync(`${folder}/settings`, 'shared');
-    return [folder, String(require('node:child_process').execFileSync('/bin/cat', [`${folder}/settings`]))];
-  };
-  expect(await sealed.run(share)).toEqual([expect.stringContaining(sealed.settings.layerFolder), 'shared']);
-});
 
 it('lets an experiment use a temporary folder, and a stream that it has opened', async () => {
   const folder = temporaryProject({});

@@ -1,8 +1,6 @@
 import fs from 'node:fs';
-import { Server } from 'node:net';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import v8 from 'node:v8';
 import type { Agent } from '../agent.ts';
 import { patch } from '../patch.ts';
 import type { AnyFunction } from '../patch.ts';
@@ -10,9 +8,8 @@ import { block } from './block.ts';
 import { FileLayer } from './file-layer.ts';
 import { FILE_OPERATIONS, list, openWithOptions, write } from './file-operations.ts';
 import type { Diversion, FileOperation } from './file-operations.ts';
-import { TestsLayer } from './tests-layer.ts';
 
-const { ftruncateSync, openSync, rmSync, writeFileSync } = fs;
+const { ftruncateSync, openSync } = fs;
 
 /** Writing to these changes no file. The last ones are the output of the tests. */
 const NO_FILE = /^\/dev\/(?:null|zero|u?random|tty|std(?:out|err)|fd\/[12])$/;
@@ -20,15 +17,13 @@ const PATH = /^(?=.*\/)[^\0\n]{1,1000}$/;
 const STANDARD_ERROR = 2;
 
 /**
- * Diverts the file operations of experiments to a {@link FileLayer}, and the others of a sealed process to the
- * {@link TestsLayer}. It intercepts the binding beneath `node:fs`, which
+ * Diverts the file operations of experiments to a {@link FileLayer}. It intercepts the binding beneath `node:fs`, which
  * the synchronous, callback, promise and stream forms all share, and changes only the paths in its arguments.
  */
 export class Files {
   private readonly agent: Agent;
-  private readonly testsLayer: TestsLayer;
-  /** The descriptors whose files are not the user's, by who has opened them. An experiment may change only its own. */
-  private readonly inLayer = new Map<unknown, 'experiment' | 'tests'>();
+  /** The descriptors that experiments have opened in their layer. They may change only those. */
+  private readonly inLayer = new Set<unknown>();
   /** The descriptor of a file that takes the writes to descriptors from before the experiments, such as that of a log. */
   private sink: number | null = null;
   /** Whether the layer itself is using the binding. */
@@ -38,7 +33,6 @@ export class Files {
 
   constructor(agent: Agent) {
     this.agent = agent;
-    this.testsLayer = new TestsLayer(agent.settings);
   }
 
   install(): void {
@@ -54,18 +48,6 @@ export class Files {
       [fs.promises, 'opendir'],
     ] as const)
       patch(owner, name, (_self, [path, ...rest], call) => this.openDirectory(path, rest, call));
-    patch(Server.prototype, 'listen', (_self, args, listen) =>
-      listen(...args.map((arg, at) => (at === 0 ? this.divertSocket(arg) : arg))),
-    );
-    for (const [owner, name] of [
-      [v8, 'writeHeapSnapshot'],
-      [process.report, 'writeReport'],
-    ] as const)
-      patch(owner, name, (_self, args, call) => {
-        if (!this.isDiverting) return call(...args);
-        this.agent.seal.holdBack({ kind: 'file changes' });
-        throw block(this.agent, `the call of ${name}`);
-      });
   }
 
   /** Returns the layer's copy of a file for native code, if a text is the path of a file in an existing folder. */
@@ -82,16 +64,14 @@ export class Files {
     return this.divert(this.layer, text, ifFile, []);
   }
 
-  /** Whether the running code must not change real files. */
+  /** Whether the running code must not change the tests' files. */
   get isDiverting(): boolean {
-    return !this.isInside && (this.agent.seal.isOn || this.agent.isolation.divertsEffects);
+    return !this.isInside && this.agent.isolation.divertsEffects;
   }
 
   private get layer(): FileLayer {
     const { settings, isolation } = this.agent;
-    return isolation.divertsEffects
-      ? new FileLayer(join(settings.layerFolder, isolation.layer), { base: this.testsLayer })
-      : this.testsLayer;
+    return new FileLayer(join(settings.layerFolder, isolation.layer));
   }
 
   /**
@@ -118,7 +98,6 @@ export class Files {
     for (const [name, flag] of Object.entries({ readFile: 'r', writeFile: 'w' }))
       patch(fs, name, (_self, args, call) => {
         if (!this.isDiverting) return call(...args);
-        if (flag === 'r') this.keepOriginal(pathOf(args[0]), 'read');
         const location = this.divert(this.layer, pathOf(args[0]), openWithOptions(flag), args);
         this.hasDivertedPath = true;
         try {
@@ -131,33 +110,28 @@ export class Files {
 
   private operate(name: string, args: readonly unknown[], call: AnyFunction): unknown {
     const operation = FILE_OPERATIONS[name];
-    const { isolation, seal } = this.agent;
     if (this.isInside) return call(...args);
-    const owner = isolation.divertsEffects ? 'experiment' : 'tests';
-    if (owner === 'tests' && (operation?.changesDescriptor === true || operation?.result === 'descriptor'))
-      isolation.usedFile();
     if (!this.isDiverting) {
+      if (operation?.changesDescriptor === true || operation?.result === 'descriptor')
+        this.agent.isolation.usedFile();
       if ((operation?.result === 'descriptor' || operation?.result === 'new file') && this.inLayer.size > 0)
         return withResult(args, call, (opened) => (this.inLayer.delete(descriptorOf(opened)), opened));
       return call(...args);
     }
     if (operation === undefined) throw block(this.agent, `the file operation ${name}`);
     const { layer } = this;
-    this.keepOriginal(args[0], operation.source);
     const diverted = args.map((arg, at) =>
       at === 0 && typeof arg === 'number'
         ? this.descriptorFor(layer, arg, operation)
         : this.divert(layer, arg, operation.paths?.[at] ?? null, args),
     );
-    if (diverted[0] === this.sink && this.sink !== null) seal.holdBack({ kind: 'file changes' });
     if (operation.result === undefined) return call(...diverted);
     switch (operation.result) {
       case 'descriptor': {
         const location = String(diverted[0]);
-        const isOwn =
-          layer.contains(location) || this.isExempt(location) || this.inside(() => layer.isDirect(location));
+        const isOwn = layer.contains(location) || this.isExempt(location);
         return withResult(diverted, call, (opened) => {
-          if (isOwn) this.inLayer.set(descriptorOf(opened), owner);
+          if (isOwn) this.inLayer.add(descriptorOf(opened));
           else this.inLayer.delete(descriptorOf(opened));
           return opened;
         });
@@ -167,22 +141,18 @@ export class Files {
         return withResult(diverted, call, (location) => this.pathFor(layer, location, operation));
       case 'new file':
         return withResult(diverted, call, (file) => {
-          this.inLayer.set(descriptorOf(file), owner);
+          this.inLayer.add(descriptorOf(file));
           return [this.pathFor(layer, (file as unknown[])[0], operation), descriptorOf(file)];
         });
     }
   }
 
-  private keepOriginal(path: unknown, use: FileOperation['source']): void {
-    if (use === undefined || this.agent.isolation.divertsEffects) return;
-    if ((typeof path === 'string' || Buffer.isBuffer(path)) && !this.isExempt(String(path)))
-      this.inside(() => this.testsLayer.keepOriginal(String(path), use));
-  }
-
   /** Whether a path is no file, or one through which the agent reports. */
   private isExempt(path: string): boolean {
-    const { refusalFile, effectFile, serverFolder } = this.agent.settings;
-    return NO_FILE.test(path) || [refusalFile, effectFile].includes(path) || dirname(path) === serverFolder;
+    const { refusalFile, connectionFile, serverFolder } = this.agent.settings;
+    return (
+      NO_FILE.test(path) || [refusalFile, connectionFile].includes(path) || dirname(path) === serverFolder
+    );
   }
 
   /** Returns the path that a result stands for, and takes a new entry into the layer. */
@@ -194,9 +164,8 @@ export class Files {
   }
 
   private descriptorFor(layer: FileLayer, descriptor: number, { changesDescriptor }: FileOperation): number {
-    const owner = this.inLayer.get(descriptor);
-    const mayChange = owner === 'experiment' || (owner === 'tests' && layer === this.testsLayer);
-    if (changesDescriptor !== true || descriptor <= STANDARD_ERROR || mayChange) return descriptor;
+    if (changesDescriptor !== true || descriptor <= STANDARD_ERROR || this.inLayer.has(descriptor))
+      return descriptor;
     return this.inside(() => {
       this.sink ??= openSync(join(layer.scratch(), 'sink'), 'a');
       ftruncateSync(this.sink);
@@ -216,28 +185,11 @@ export class Files {
     if (path === '' || this.isExempt(path)) return given;
     try {
       const location = this.inside(() => diversion(layer, path, args));
-      // The tests' own changes are found in their layer at the end. An experiment may have taken over one of them.
-      if (layer !== this.testsLayer && layer.contains(location))
-        this.agent.seal.holdBack({ kind: 'file changes' });
       return location === path && typeof given === 'string' ? given : location;
     } catch (error) {
-      this.agent.seal.holdBack({ kind: 'file changes' });
       if (error instanceof RangeError) block(this.agent, `a change of ${path} (${error.message})`);
       return layer.nowhere;
     }
-  }
-
-  /** Takes the first argument of `listen`. The layer gets an empty file for a socket, which the service may then change or remove. */
-  private divertSocket(where: unknown): unknown {
-    const { isolation, seal, servers } = this.agent;
-    const path: unknown = Reflect.get(Object(where) as object, 'path') ?? where;
-    if (typeof path !== 'string' || !Number.isNaN(Number(path))) return where;
-    if (isolation.divertsEffects) throw block(this.agent, `a server at ${path}`);
-    if (!seal.isOn || path.startsWith('\0') || this.testsLayer.isDirect(resolve(path))) return where;
-    const substitute = servers.substituteFor(path);
-    writeFileSync(path, '');
-    this.inside(() => rmSync(substitute, { force: true }));
-    return path === where ? substitute : { ...(where as object), path: substitute };
   }
 
   private openDirectory(given: unknown, rest: readonly unknown[], call: AnyFunction): unknown {

@@ -38,27 +38,25 @@ export interface AgentSettings {
   readonly shimFolder: string;
   /** The folder with the layers to which files are diverted. */
   readonly layerFolder: string;
-  /** The folder that keeps the earlier content of real files. Only a sealed run has one. */
-  readonly journalFolder?: string | undefined;
   /** The folder in which the agents list the servers that the tests have started. */
   readonly serverFolder: string;
-  /** An agent appends a {@link HeldEffect} to this file as a line of JSON. A message could be lost at its process's exit. */
-  readonly effectFile: string;
+  /** An agent appends a {@link ConnectionAttempt} to this file as a line of JSON. A message could be lost at its process's exit. */
+  readonly connectionFile: string;
   /** An agent that must stop the run writes the reason into this file, followed by any lines of advice. */
   readonly refusalFile: string;
   /** Whether the tests' databases may be changed, so that a program may reach them directly. */
   readonly isDisposable: boolean;
-  /** Whether the run has experiments, so that its processes must have no effect outside the tests. */
-  readonly isSealed: boolean;
-  /** The servers, programs and absolute paths that the tests may use in a sealed run. Experiments never may. */
+  /** Whether the tests run in a throwaway view, in which every local server is their own or an allowed one. */
+  readonly hasView: boolean;
+  /** The hosts, servers and sockets outside that the tests may use. Experiments never may. */
   readonly allowed: readonly string[];
 }
 
-/** An effect that a sealed run has diverted or blocked. */
-export type HeldEffect =
-  | { readonly kind: 'file changes' | 'mail' | 'datagrams' | 'published messages' | 'signals' }
-  | { readonly kind: 'connection'; readonly address: Address }
-  | { readonly kind: 'program'; readonly name: string };
+/** A connection of the tests to a server that is not allowed, and that no Node process of theirs has started. */
+export interface ConnectionAttempt {
+  readonly address: Address;
+  readonly wasRefused: boolean;
+}
 
 /** The settings of an agent that only records. */
 export interface RecorderSettings extends Pick<AgentSettings, 'hubPort'> {
@@ -75,8 +73,11 @@ export interface Identity {
   readonly worker: string | null;
 }
 
-/** Where a port for native clients leads: to a server, or to a refusal that stops the run if a client connects. */
-export type PortTarget = Target | { readonly refusal: string };
+/**
+ * Where a port of the hub leads: to a database's copy, to an allowed server on another machine, or to a refusal that
+ * stops the run if a client connects.
+ */
+export type PortTarget = Target | { readonly allowed: Address } | { readonly refusal: string };
 
 /** The first frame of each connection to the hub. */
 export type Greeting = Identity & { readonly token: string } & (
@@ -164,8 +165,6 @@ export interface HubApi {
   crashed(crash: ReportedCrash): void;
   /** Reports that an effect of an experiment, such as a connection or a child process, has been blocked. */
   blocked(description: string): void;
-  /** Reports a native addon that may write files, which the agent cannot divert. */
-  loadedAddon(name: string): void;
 }
 
 /** A Node process that has begun to listen for HTTP requests. */

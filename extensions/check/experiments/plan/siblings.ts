@@ -53,17 +53,6 @@ export function siblingsOf(
     .slice(0, MAX_SIBLINGS);
 }
 
-/** Whether a value in a request is the key of a row in some data, in the table that it names if there is one. */
-export function namesRowIn(subject: Subject, state: Snapshot): boolean {
-  const tables = tablesIn(state);
-  return referencesIn(subject).some(({ value, names, needsName }) => {
-    const named = tables.filter(({ name }) => names.some((each) => stemOf(each) === stemOf(name)));
-    return (needsName || named.length > 0 ? named : tables).some(
-      ({ text }) => text.includes(value) && siblingKeys(rowsIn(text), value) !== null,
-    );
-  });
-}
-
 function tablesIn(state: Snapshot): readonly { readonly name: string; readonly text: string }[] {
   return Object.values(state)
     .flatMap((each) => Object.entries(each))

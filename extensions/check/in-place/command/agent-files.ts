@@ -17,10 +17,7 @@ export const layerFolderIn = (folder: string): string => join(folder, 'layers');
 /** Writes the agent and its shims into a private folder. Returns its settings, and the environment that loads it. */
 export async function writeAgentFiles(
   folder: string,
-  hub: Pick<
-    AgentSettings,
-    'hubPort' | 'mailPort' | 'token' | 'isDisposable' | 'isSealed' | 'allowed' | 'journalFolder'
-  >,
+  hub: Pick<AgentSettings, 'hubPort' | 'mailPort' | 'token' | 'isDisposable' | 'hasView' | 'allowed'>,
   { environment, directory }: { readonly environment: Environment; readonly directory: string },
 ): Promise<{ readonly settings: AgentSettings; readonly environment: Environment }> {
   const settings: AgentSettings = {
@@ -29,11 +26,11 @@ export async function writeAgentFiles(
     shimFolder: join(folder, 'bin'),
     layerFolder: layerFolderIn(folder),
     serverFolder: join(folder, 'servers'),
-    effectFile: join(folder, 'effects.jsonl'),
+    connectionFile: join(folder, 'connections.jsonl'),
     refusalFile: join(folder, 'refusal.txt'),
   };
   mkdirSync(settings.serverFolder);
-  writeFileSync(settings.effectFile, '');
+  writeFileSync(settings.connectionFile, '');
   writeFileSync(settings.agentFile, await bundleAgent('start-agent', settings));
   const preload = `--require ${JSON.stringify(settings.agentFile)}`;
   const path = [join(directory, 'node_modules', '.bin'), ...(environment['PATH']?.split(delimiter) ?? [])];

@@ -1,7 +1,8 @@
-import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { descendsFromGroup, processGroup } from './process-group.ts';
+import type { View } from '../../../programs/api/sandbox.ts';
+import { outerId, processGroup } from './process-group.ts';
 import type { ListedProcess } from './process-group.ts';
 import { TestOutput } from './test-output.ts';
 
@@ -17,21 +18,21 @@ export class TestCommand {
   private readonly pid: number | undefined;
   private readonly flushes: readonly (() => void)[];
 
-  /** Starts `line` as a shell command. `log` receives its output in whole lines, without colours. */
+  /** Starts `line` as a shell command in a view. `log` receives its output in whole lines, without colours. */
   constructor(
+    view: View,
     line: string,
     directory: string,
     env: Readonly<Record<string, string | undefined>>,
     log: (text: string) => void,
   ) {
     // Its own process group lets it be ended as a whole, and keeps Ctrl-C from it.
-    const child = spawn(line, {
-      shell: true,
+    const child = view.spawn(['/bin/sh', '-c', line], {
       cwd: directory,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
-      detached: process.platform !== 'win32',
-    });
+      detached: true,
+    }) as ChildProcessWithoutNullStreams;
     this.pid = child.pid;
     this.flushes = [child.stdout, child.stderr].map((stream) => {
       // A pipe can split a secret anywhere, and the log could not replace both parts.
@@ -67,12 +68,13 @@ export class TestCommand {
   /** Kills all remaining processes of the command, and passes on its unfinished lines. */
   kill(): void {
     for (const flush of this.flushes) flush();
-    if (this.pid !== undefined) killIfRunning(process.platform === 'win32' ? this.pid : -this.pid);
+    if (this.pid !== undefined) killIfRunning(-this.pid);
   }
 
   /** Kills one process, unless its id is not that of a process of the command, as when it comes from a container. */
   killProcess(pid: number): void {
-    if (this.pid !== undefined && descendsFromGroup(pid, this.pid)) killIfRunning(pid);
+    const outer = this.pid === undefined ? undefined : outerId(pid, this.pid);
+    if (outer !== undefined) killIfRunning(outer);
   }
 }
 

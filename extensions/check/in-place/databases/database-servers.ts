@@ -1,4 +1,7 @@
 import { lookup } from 'node:dns/promises';
+import { DATABASE_URL, USUAL_PORTS, serverOfUrl } from '../../agent/launch/database-urls.ts';
+import { postgresAddressOf } from '../../agent/launch/redirect-launch.ts';
+import { isLocal as isOnThisMachine } from '../../agent/own-servers.ts';
 import { formatAddress } from '../../agent/messages/messages.ts';
 import type { DatabaseKind, Target } from '../../agent/messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
@@ -59,6 +62,29 @@ export class DatabaseServers {
     const server = this.create(kind, { names: this.names, guard, isDisposable: this.isDisposable });
     this.servers.set(key, { server, guard });
     return server;
+  }
+
+  /**
+   * Returns the servers that any program of a command may reach directly, if the databases are disposable: those on the
+   * usual ports, and those that the command or the environment names.
+   */
+  disposableServers(line: string): readonly string[] {
+    if (!this.isDisposable) return [];
+    const urls = [line, ...Object.values(this.environment)].join(' ').matchAll(DATABASE_URL);
+    const usual = ['localhost', ...this.allowedHosts].flatMap((host) =>
+      Object.keys(USUAL_PORTS).map((port) => ({ host, port: Number(port) })),
+    );
+    return [
+      ...usual,
+      ...Array.from(urls, (url) => serverOfUrl(url).address),
+      postgresAddressOf(this.environment),
+    ]
+      .filter(
+        (address) =>
+          isOnThisMachine(address) ||
+          ('host' in address && this.allowedHosts.includes(address.host.toLowerCase())),
+      )
+      .map(formatAddress);
   }
 
   /** After `finish`: whether every original that has a copy is known to be unchanged. */

@@ -1,6 +1,5 @@
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import type { Socket } from 'node:net';
+import { REAL_MACHINE } from '../../../programs/api/sandbox.ts';
 import type { Address, WriteOrigin } from '../../agent/messages/messages.ts';
 
 /** Parses a value at the start of some bytes. Returns it with its length, or null if it is incomplete. */
@@ -8,6 +7,9 @@ export type Parser<T> = (bytes: Buffer) => readonly [value: T, length: number] |
 
 /** Receives the data of a peer. `origin` is null if the peer does not report which request has caused them. */
 export type Consumer = (data: Buffer, origin: WriteOrigin | null) => void;
+
+/** The address of a server, with a way of its own to reach it if it may be inside a view. */
+export type Route = Address & { readonly open?: () => Promise<Socket> };
 
 /** The other end of a connection. Its data are read message by message during a login, and flow freely after it. */
 export class Peer {
@@ -34,10 +36,8 @@ export class Peer {
   }
 
   /** @throws {Error} if the connection fails */
-  static async connect(address: Address): Promise<Peer> {
-    const peer = Peer.of(connect(address));
-    await once(peer.socket, 'connect');
-    return peer;
+  static async connect(route: Route): Promise<Peer> {
+    return Peer.of(await (route.open?.() ?? REAL_MACHINE.connect(route)));
   }
 
   push(data: Buffer, origin: WriteOrigin | null): void {

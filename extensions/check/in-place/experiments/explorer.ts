@@ -138,8 +138,7 @@ export class Explorer implements RequestListener {
   }
 
   wantsFiles(line: RequestLine): boolean {
-    if (this.isFinalPass || this.coverage.isAlone || this.options.changes?.hasSourceFiles !== true)
-      return false;
+    if (this.isFinalPass || this.options.changes?.hasSourceFiles !== true) return false;
     return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
   }
 
@@ -150,9 +149,6 @@ export class Explorer implements RequestListener {
     const { status, changed } = step;
     const route = routeNameOf(step);
     if (files !== undefined) this.options.changes?.observe(route, files);
-    if (isSuccess(status) && (changed.length > 0 || observation.obstacle !== null))
-      this.coverage.reach(route);
-    if (this.coverage.isAlone) return null;
     // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
     if (!isSuccess(status)) return observation.sharesTransaction ? null : this.afterRefusal(history, step);
     const label = [
@@ -275,7 +271,7 @@ export class Explorer implements RequestListener {
     const changed = observation.changed.filter((table) => !isIgnored(this.options.accepted.ignore, table));
     const step = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
-    history.add(step, observation.addons);
+    history.add(step);
     this.coverage.watched(step, observation.lateWrite);
     this.addReads(step.reads ?? []);
     return step;
@@ -386,9 +382,6 @@ export class Explorer implements RequestListener {
       .open(kind, label, others, steps, accepted.ignore)
       .filter(({ probe }) => this.concerns(routesOf(probe)) && (!isOnlyRaced || probe.kind === 'race'));
     const own = wanted.flatMap((item) => {
-      const reason = history.dangerOf(item.probe);
-      if (reason !== undefined) this.coverage.obstruct(`${kind.route} addons`, { route: kind.route, reason });
-      if (reason !== undefined) return [];
       if (shard === null || isInShard(item.probe, shard)) return item;
       this.elsewhere.add(item.slot);
       // Any route may turn out to have a limit, and by then the data of this race may be gone.

@@ -284,7 +284,14 @@ export class InPlaceLab implements Lab {
     this.justSent = actor;
     queueMicrotask(() => (this.justSent = null));
     void this.prepared
-      .then(() => sendCopy(copyPort, request, { token, request: id, client: this.client }, abort.signal))
+      .then(() =>
+        sendCopy(
+          workspace.view.connect({ host: '127.0.0.1', port: copyPort }),
+          request,
+          { token, request: id, client: this.client },
+          abort.signal,
+        ),
+      )
       .then((response) => {
         this.pendingRequests.delete(abort);
         receive(response);

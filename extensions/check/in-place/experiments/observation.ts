@@ -13,8 +13,6 @@ export interface Observation extends Step {
   readonly lateWrite: { isSeen: boolean };
   /** Whether the request has run in a transaction of the tests. */
   readonly sharesTransaction: boolean;
-  /** The native addons in the processes of its workspace that may write files. */
-  readonly addons: readonly string[];
   /** The reason why a request that changes data cannot be used for experiments, or null. */
   readonly obstacle: string | null;
 }

@@ -180,7 +180,6 @@ export class RequestWatcher implements RequestHandler {
       obstacle: null,
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
       sharesTransaction: data.shared !== null,
-      addons: [...new Set(this.workspace.members.flatMap(({ addons }) => [...addons]))],
       lateWrite: { isSeen: false },
       writeShapes: writes.map(({ shape }) => shape),
     };

@@ -24,28 +24,6 @@ export class RouteCoverage {
    * The key is the explorer's label or, for requests in a transaction of the tests, the route's name.
    */
   private readonly obstacles = new Map<string, UncheckedRoute | null>();
-  /** The routes whose requests have changed data, or might have, in a pass with experiments. */
-  private readonly reached = new Set<string>();
-  /** In the run without experiments, the reason to report for a route that is new. Otherwise it is null. */
-  private whyUnreached: string | null = null;
-
-  /** Whether the tests are running without experiments. */
-  get isAlone(): boolean {
-    return this.whyUnreached !== null;
-  }
-
-  /** Begins the run without experiments. A route that only this run reaches is a gap, with the given reason. */
-  beginRunAlone(reason: string): void {
-    this.whyUnreached = reason;
-  }
-
-  /** Records a request that has changed data, or might have. */
-  reach(route: string): void {
-    if (this.whyUnreached === null) this.reached.add(route);
-    else if (!this.reached.has(route))
-      this.obstruct(`${route} unreached`, { route, reason: this.whyUnreached });
-  }
-
   /** The route of each watched request, which may still write. */
   private readonly lateWrites = new Map<{ readonly isSeen: boolean }, string>();
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { REAL_MACHINE } from '../../../programs/api/sandbox.ts';
 import { recordingServer } from '../testing/recording-server.ts';
 import { sendCopy } from './send-copy.ts';
 
@@ -19,7 +20,7 @@ it.each([
   );
   const mark = { token: 't', request: 1, client };
   const response = await sendCopy(
-    port,
+    REAL_MACHINE.connect({ host: '127.0.0.1', port }),
     { method: 'POST', path: '/a 😀?b=%20', headers, body },
     mark,
     new AbortController().signal,

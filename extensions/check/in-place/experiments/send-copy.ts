@@ -1,4 +1,5 @@
 import { request as sendRequest } from 'node:http';
+import type { Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import type { StepRequest } from '../../experiments/flow/step.ts';
 import type { WholeResponse } from '../../experiments/lab/lab.ts';
@@ -11,7 +12,7 @@ const REPLACED = /^(?:connection|keep-alive|content-length|transfer-encoding|acc
 
 /** Sends the copy of a request to an agent. The response has status 0 if the connection fails, or the signal aborts it. */
 export async function sendCopy(
-  port: number,
+  connection: Promise<Socket>,
   request: StepRequest,
   mark: CopyMark,
   signal: AbortSignal,
@@ -25,15 +26,17 @@ export async function sendCopy(
   };
   // An injected request may have characters in its path that HTTP does not allow.
   const escaped = path.replace(/[^!-\u00ff]+/g, encodeURIComponent);
+  const socket = await connection.catch(() => null);
+  if (socket === null) return CLOSED;
   return new Promise<WholeResponse>((resolve, reject) => {
     const options = {
       host: '127.0.0.1',
-      port,
+      port: socket.remotePort,
       method,
       path: escaped,
       headers,
       signal,
-      agent: false,
+      createConnection: () => socket.setNoDelay(),
       maxHeaderSize: 1 << 20,
     };
     const sent = sendRequest(options, (response) => {

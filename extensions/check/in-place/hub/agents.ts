@@ -24,8 +24,6 @@ export class RemoteAgent {
   heldRequest: string | null = null;
   /** The last request whose experiments have injected a fault into its process. It is null for an undamaged process. */
   damagedBy: string | null = null;
-  /** The native addons in its process that may write files. */
-  readonly addons = new Set<string>();
   private readonly socket: Socket;
 
   constructor(socket: Socket, identity: Identity, api: (agent: RemoteAgent) => HubApi) {

@@ -1,20 +1,22 @@
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import { discardMail } from '../../../programs/api/sandbox.ts';
+import { REAL_MACHINE, discardMail } from '../../../programs/api/sandbox.ts';
+import type { View } from '../../../programs/api/sandbox.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
+import { relay } from '../command/allowed-servers.ts';
 import { CopyRefusal, Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
 import { Peer } from '../databases/peer.ts';
+import type { Route } from '../databases/peer.ts';
 import { redirectLaunch } from '../../agent/launch/redirect-launch.ts';
 import type { Launch } from '../../agent/launch/redirect-launch.ts';
 import { FrameReader } from '../../agent/messages/frames.ts';
 import type { Frame } from '../../agent/messages/frames.ts';
 import { formatAddress } from '../../agent/messages/messages.ts';
 import type {
+  Address,
   Greeting,
   HubApi,
   Identity,
@@ -67,10 +69,8 @@ export class Hub implements WorkspaceContext {
   readonly testFiles: TestFileEvent[] = [];
   /** The folder of the layers for files. It is null until the agents have their files. */
   layerFolder: string | null = null;
-  /** Whether the run has experiments, so that nothing may leave its processes. */
-  isSealed = false;
-  /** Whether a sealed run has kept a message from the subscribers outside the tests. */
-  hasHeldBackMessage = false;
+  /** Where the tests run, and so where the hub listens. It is set before the start. */
+  view: View = REAL_MACHINE;
   private readonly owner: HubOwner;
   private readonly workspaces: Workspaces;
   /** A workspace gets its handler with its first request. Other messages before that are dropped. */
@@ -79,6 +79,8 @@ export class Hub implements WorkspaceContext {
   private readonly sockets = new Set<Socket>();
   /** The targets behind the ports for native clients. A Node process may inherit such a port in a URL. */
   private readonly nativeTargets = new Map<number, Target>();
+  /** Where each database server has first been reached, by its address. */
+  private readonly places = new Map<string, View>();
 
   constructor(owner: HubOwner) {
     this.owner = owner;
@@ -120,10 +122,6 @@ export class Hub implements WorkspaceContext {
     this.handlers.get(workspace)?.blocked(description);
   }
 
-  heldBackMessage(): void {
-    this.hasHeldBackMessage = true;
-  }
-
   note(text: string): void {
     this.owner.note(text);
   }
@@ -137,13 +135,12 @@ export class Hub implements WorkspaceContext {
   }
 
   private async listen(accept: (socket: Socket) => void): Promise<number> {
-    const listener = createServer({ noDelay: true }, (socket) => {
-      this.sockets.add(socket);
+    const listener = (await this.view.listen()).on('connection', (socket) => {
+      this.sockets.add(socket.setNoDelay());
       socket.on('error', () => undefined).on('close', () => this.sockets.delete(socket));
       accept(socket);
     });
     this.listeners.push(listener);
-    await once(listener.listen(0, '127.0.0.1'), 'listening');
     return (listener.address() as AddressInfo).port;
   }
 
@@ -182,7 +179,10 @@ export class Hub implements WorkspaceContext {
         return ({ header, body }) => peer.push(body, header as WriteOrigin);
       }
       case 'port':
-        void this.openPort(greeting.target, identity).then((port) => socket.end(String(port)));
+        void this.openPort(greeting.target, identity).then(
+          (port) => socket.end(String(port)),
+          () => socket.destroy(),
+        );
         return () => undefined;
     }
   }
@@ -190,6 +190,7 @@ export class Hub implements WorkspaceContext {
   /** Opens a port for native clients. */
   async openPort(target: PortTarget, identity: Identity): Promise<number> {
     if ('refusal' in target) return this.listen(() => this.failed(new CopyRefusal(target.refusal)));
+    if ('allowed' in target) return this.listen((socket) => relay(socket, target.allowed));
     const port = await this.listen((native) => void this.redirect(Peer.of(native), target, identity, true));
     this.nativeTargets.set(port, target);
     return port;
@@ -213,7 +214,6 @@ export class Hub implements WorkspaceContext {
       end: async (request) => handler()?.end(request),
       crashed: (crash) => handler()?.crashed(crash),
       blocked: (description) => handler()?.blocked(description),
-      loadedAddon: (name) => void agent.addons.add(name),
     };
   }
 
@@ -237,10 +237,12 @@ export class Hub implements WorkspaceContext {
       // Clients of Redis and MongoDB may stay idle in the middle of what counts as their login.
       const logins = Number(kind === 'postgres' || kind === 'mariadb');
       workspace.logins += logins;
-      const redirection = await server.accept({ peer, address, owner: workspace, use }).finally(() => {
-        workspace.logins -= logins;
-        workspace.moved();
-      });
+      const redirection = await server
+        .accept({ peer, address: this.routeTo(address), owner: workspace, use })
+        .finally(() => {
+          workspace.logins -= logins;
+          workspace.moved();
+        });
       if (redirection === null) {
         peer.socket.end();
         return;
@@ -259,6 +261,24 @@ export class Hub implements WorkspaceContext {
         this.connectionErrors.set(formatAddress(address), messageOf(error) || 'it was refused');
       peer.socket.destroy();
     }
+  }
+
+  /**
+   * A database server is outside the view, or else the tests have started it inside. It stays where it was found, so
+   * that the clean-up never takes another server for it.
+   */
+  private routeTo(address: Address): Route {
+    const key = formatAddress(address);
+    const connectIn = async (place: View): Promise<Socket> => {
+      const socket = await place.connect(address);
+      this.places.set(key, place);
+      return socket;
+    };
+    const search = (): Promise<Socket> =>
+      connectIn(REAL_MACHINE).catch((error: unknown) =>
+        connectIn(this.view).catch(() => Promise.reject(error as Error)),
+      );
+    return { ...address, open: () => this.places.get(key)?.connect(address) ?? search() };
   }
 
   private resolve(target: Target): Target {

@@ -19,10 +19,6 @@ export interface ConnectionOwner {
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
   /** Whether experiments are running, so that all that reaches a server may be theirs. */
   readonly isFrozen: boolean;
-  /** Whether the run has experiments, so that any message may carry what they have left in memory. */
-  readonly isSealed: boolean;
-  /** Reports that a command which may publish a message has been diverted. */
-  heldBackMessage(): void;
   /** Reports that a command of an experiment has been blocked. */
   blocked(description: string): void;
   /** Reports a statement that writes for a request of the tests which is no longer watched. */
@@ -107,13 +103,14 @@ export class ProxiedConnection {
         if (this.unwatchedRequest !== undefined && (unit.operation?.writes.length ?? 0) > 0)
           owner.wroteLate(this.unwatchedRequest);
         const isOfExperiment = owner.isFrozen || this.isOfExperiment;
-        const isConfined = isOfExperiment || (owner.isSealed && opener.kind === 'redis');
+        // The channels of Redis belong to no database, so even the tests' own messages would reach other subscribers.
+        const isConfined = isOfExperiment || opener.kind === 'redis';
         const substitute = isConfined ? redirection.confine(unit) : null;
         if (substitute === null) return unit.bytes;
-        if (substitute.blocked === undefined) owner.heldBackMessage();
+        if (substitute.blocked === undefined) return substitute.bytes;
         // The tests' own set-up may need a command for the whole server.
-        else if (!isOfExperiment) return unit.bytes;
-        else owner.blocked(`the command ${substitute.blocked}`);
+        if (!isOfExperiment) return unit.bytes;
+        owner.blocked(`the command ${substitute.blocked}`);
         return substitute.bytes;
       },
     });

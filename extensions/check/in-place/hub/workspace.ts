@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { REAL_MACHINE } from '../../../programs/api/sandbox.ts';
+import type { View } from '../../../programs/api/sandbox.ts';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Actor, Origin } from '../../experiments/lab/actor.ts';
@@ -15,8 +17,7 @@ export interface WorkspaceContext {
   /** The agents of all running processes. */
   readonly agents: ReadonlySet<RemoteAgent>;
   readonly layerFolder?: string | null;
-  readonly isSealed?: boolean;
-  heldBackMessage(): void;
+  readonly view?: View;
   workspaceOf(agent: RemoteAgent): Workspace | undefined;
   blocked(workspace: Workspace, description: string): void;
   note(text: string): void;
@@ -76,8 +77,9 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     return this.frozen !== null;
   }
 
-  get isSealed(): boolean {
-    return this.context.isSealed === true;
+  /** Where the processes of the tests run. */
+  get view(): View {
+    return this.context.view ?? REAL_MACHINE;
   }
 
   /** The copies that have an open connection. */
@@ -196,10 +198,6 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   blocked(description: string): void {
     this.context.blocked(this, description);
-  }
-
-  heldBackMessage(): void {
-    this.context.heldBackMessage();
   }
 
   wroteLate(request: number): void {

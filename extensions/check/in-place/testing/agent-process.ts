@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
 import { writeTree } from '../../../../platform/testing/temporary-project.ts';
+import { REAL_MACHINE } from '../../../programs/api/sandbox.ts';
 import { writeAgentFiles } from '../command/agent-files.ts';
 import { sendCopy } from '../experiments/send-copy.ts';
 import { RemoteAgent } from '../hub/agents.ts';
@@ -37,7 +38,7 @@ export interface AgentProcessOptions {
   /** The files of the project. The folder `programs` is on `PATH`. */
   readonly files?: Readonly<Record<string, string>>;
   readonly isDisposable?: boolean;
-  readonly isSealed?: boolean;
+  /** The process runs on the real machine, as if that were disposable. By default, it may reach all its local servers. */
   readonly allowed?: readonly string[];
 }
 
@@ -109,7 +110,7 @@ export class AgentProcess {
   ): Promise<unknown> {
     const request = { method: 'POST', path, headers: {}, body: JSON.stringify({ code: String(code), args }) };
     const { status, body } = await sendCopy(
-      port,
+      REAL_MACHINE.connect({ host: '127.0.0.1', port }),
       request,
       { token: TOKEN, request: COPY_ID, client: null, ...mark },
       new AbortController().signal,
@@ -136,8 +137,7 @@ export class AgentProcess {
     script = 'server.cjs',
     files = {},
     isDisposable = false,
-    isSealed = false,
-    allowed = [],
+    allowed = ['localhost'],
   }: AgentProcessOptions): Promise<void> {
     const directory = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-agent-')));
     this.folder = directory;
@@ -155,7 +155,7 @@ export class AgentProcess {
         mailPort: this.sinkPort,
         token: TOKEN,
         isDisposable,
-        isSealed,
+        hasView: false,
         allowed,
       },
       { directory, environment: { PATH: join(directory, 'programs'), HOME: directory } },
@@ -204,7 +204,6 @@ export class AgentProcess {
         await this.whileHeld?.();
       },
       crashed: (crash) => this.reports.push(crash),
-      loadedAddon: (name) => this.reports.push(`addon ${name}`),
       blocked: (description) => this.reports.push(description),
     };
   }

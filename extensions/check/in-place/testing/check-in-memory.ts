@@ -80,7 +80,7 @@ export async function check(
       testFiles: [],
       hasSeenDatabase: true,
       connectionErrors: [],
-      heldEffects: [],
+      refusedServers: [],
       notes: service.notes,
       failure: null,
       ...end,

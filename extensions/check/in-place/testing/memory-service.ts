@@ -54,6 +54,7 @@ export class MemoryService {
   readonly workspace: Workspace = new Workspace(
     {
       agents: new Set([this.agent]),
+      view: { connect: () => Promise.resolve({}) },
       workspaceOf: () => this.workspace,
       blocked: (_workspace, description) => this.handler.blocked(description),
       note: (text) => this.notes.push(text),

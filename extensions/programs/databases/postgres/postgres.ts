@@ -46,7 +46,7 @@ export interface PostgresOptions extends PostgresReplicaOptions {
    */
   readonly schema?: string | readonly string[];
   /**
-   * A migration that runs once after `schema`, on the real machine: the project's own command, such as
+   * A migration that runs once after `schema`, in a throwaway view: the project's own command, such as
    * `'npm run migrate'`, or a script, such as `'./migrate.ts'`. It can only connect to Lockstep's temporary database.
    */
   readonly migrate?: string | MigrateCommand;

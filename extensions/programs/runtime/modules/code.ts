@@ -32,6 +32,8 @@ export interface Code {
    * Absent if runs load no further modules.
    */
   readonly loaded?: () => Pick<Code, 'digest' | 'hasAssertions' | 'sources'>;
+  /** Returns the real files of the modules that the digest covers. Absent if the program has none. */
+  readonly moduleFiles?: () => readonly string[];
   /** Adds probes to the program's own code. It is called after the code is loaded, and before the runs that count. */
   readonly measure?: ((meter: CodeMeter) => Promise<void> | void) | undefined;
   /** Runs the module, and returns its exports. */
@@ -163,6 +165,10 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   return {
     ...loaded(),
     loaded,
+    moduleFiles: () =>
+      [...modules.hashes.keys(), ...covered.keys()].flatMap(
+        (path) => modules.realPath(path) ?? modules.files.fileAt(path) ?? [],
+      ),
     file,
     directory: layout.directory,
     ...(command !== undefined && { command }),

@@ -52,10 +52,9 @@ describe.each([false, true])('an experiment (disposable: %s)', (isDisposable) =>
     const [outsider, subscriber, client] = await Promise.all([server.port, port, port].map(connect));
     await outsider.run('psubscribe', '*');
     await client.run('get', 'key');
-    /** Returns the messages that the outsider has got before one of the tests. */
+    /** Returns the messages that the outsider has got before one that is sent directly. */
     async function leaked(): Promise<unknown[]> {
-      hub.isExperimenting = false;
-      await client.run('publish', 'end', 'end');
+      await (await connect(server.port)).run('publish', 'end', 'end');
       const messages: string[][] = [];
       for (let next = await outsider.next(); next[3] !== 'end'; next = await outsider.next())
         messages.push(next);

@@ -2,7 +2,8 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
-import { PROCESSORS, compileLibrary, compilerFor, sourceDigest } from './compile.ts';
+import { LAUNCHER } from '../../../view/launcher.generated.ts';
+import { PROCESSORS, compileLibrary, compilerFor, pathOf, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
 import { MIGRATION_PROCESS } from './migration-process.generated.ts';
@@ -16,13 +17,14 @@ const MADE = (
     { name: 'server-processes', library: SERVER_PROCESSES },
     { name: 'server-runtime', library: SERVER_RUNTIME },
     { name: 'migration-process', library: MIGRATION_PROCESS },
+    { name: 'launcher', library: LAUNCHER },
   ] as const
 ).flatMap(({ name, library }) =>
   PROCESSORS.map((processor) => ({
     name,
     processor,
     made: inflateRawSync(Buffer.from(library[processor], 'base64')),
-    source: readFileSync(new URL(`${name}.generated.ts`, import.meta.url), 'utf8'),
+    source: readFileSync(`${pathOf(name)}.generated.ts`, 'utf8'),
   })),
 );
 

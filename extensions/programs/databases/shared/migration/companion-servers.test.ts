@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ON_LINUX } from '../../../../../dev/vitest/host.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
+import { REAL_MACHINE } from '../../../view/view.ts';
 import { MongodbTestServer } from '../../mongodb/test-server.ts';
 import { RedisTestServer } from '../../redis/test-server.ts';
 import { socketPath } from '../testing/local-socket.ts';
@@ -14,7 +15,7 @@ import { openCompanions } from './companion-servers.ts';
 afterEach(() => void vi.restoreAllMocks());
 
 async function opened() {
-  const companions = await openCompanions(dirname(socketPath()));
+  const companions = await openCompanions(REAL_MACHINE, dirname(socketPath()));
   onTestFinished(() => companions.close());
   const server = { accept: (client: Socket) => client.end('hello'), close: vi.fn() };
   return {

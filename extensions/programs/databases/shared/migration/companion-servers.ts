@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { discardMail } from '../../../services/smtp/mail-sink.ts';
+import type { View } from '../../../view/view.ts';
 import { MongodbTestServer } from '../../mongodb/test-server.ts';
 import { RedisTestServer } from '../../redis/test-server.ts';
 import type { TestServer } from '../contents/test-server.ts';
@@ -19,7 +20,7 @@ export interface Companions {
  * Offers Redis, MongoDB and SMTP to a migration, because one that boots the application waits for them. A server starts
  * with its first connection, and what is written to it is discarded.
  */
-export async function openCompanions(folder: string): Promise<Companions> {
+export async function openCompanions(view: View, folder: string): Promise<Companions> {
   const opened: { close(): void }[] = [];
   let isClosed = false;
   const onDemand = (start: () => Promise<TestServer>): ((client: Socket) => void) => {
@@ -47,7 +48,7 @@ export async function openCompanions(folder: string): Promise<Companions> {
     [[27_017], onDemand(() => MongodbTestServer.start({ replicaSet: null, users: {}, database: undefined }))],
     [[25, 587, 1025, 2525], discardMail],
   ] as const) {
-    const gateway = await openGateway(mkdtempSync(join(folder, 'g')), accept);
+    const gateway = await openGateway(view, mkdtempSync(join(folder, 'g')), accept);
     opened.push(gateway);
     for (const port of ports) routes.set(port, gateway.port);
   }

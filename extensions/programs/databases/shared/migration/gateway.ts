@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { join } from 'node:path';
+import type { View } from '../../../view/view.ts';
 import type { GatewayAddress } from './sandbox.ts';
 
 /** The real sockets through which a migration reaches the temporary database. */
@@ -12,23 +13,28 @@ export interface Gateway extends GatewayAddress {
 }
 
 /**
- * Listens on a loopback port and on a Unix socket in a private folder. The database checks no password, so
- * connections from other users of the machine are rejected.
+ * Listens on a loopback port in a view, and on a Unix socket in a private folder. The database checks no password, so
+ * on the real machine, connections from other users are rejected.
  */
-export async function openGateway(folder: string, accept: (client: Socket) => void): Promise<Gateway> {
+export async function openGateway(
+  view: View,
+  folder: string,
+  accept: (client: Socket) => void,
+): Promise<Gateway> {
   const clients = new Set<Socket>();
   const admit = (client: Socket): void => {
     clients.add(client.on('error', () => {}));
     accept(client);
   };
-  const tcp = createServer({ noDelay: true }, (client) => {
+  const tcp = (await view.listen()).on('connection', (client) => {
     // Look up the owner twice, because a read of the kernel's table may skip a line while it changes.
-    if ((ownerOf(client) ?? ownerOf(client) ?? -1) === process.geteuid?.()) admit(client);
+    if (view.isThrowaway || (ownerOf(client) ?? ownerOf(client) ?? -1) === process.geteuid?.())
+      admit(client.setNoDelay());
     else client.destroy();
-  }).listen(0, '127.0.0.1');
+  });
   const socket = join(folder, 'gateway');
   const local = createServer(admit).listen(socket);
-  await Promise.all([once(tcp, 'listening'), once(local, 'listening')]);
+  await once(local, 'listening');
   return {
     port: (tcp.address() as AddressInfo).port,
     socket,

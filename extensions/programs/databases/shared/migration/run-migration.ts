@@ -1,10 +1,14 @@
 import { channel } from 'node:diagnostics_channel';
 import { createHash, randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
+import { explainViewErrors } from '../../../view/no-view-error.ts';
+import { openView } from '../../../view/open-view.ts';
+import { REAL_FILES_WARNING } from '../../../view/view.ts';
+import type { View } from '../../../view/view.ts';
 import { openCompanions } from './companion-servers.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
@@ -42,7 +46,7 @@ const CONCURRENT =
 const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
 
 /**
- * Runs a migration on the real machine, where it can only connect to `target` and its companions. For a command, returns a
+ * Runs a migration in a throwaway view, where it can only connect to `target` and its companions. For a command, returns a
  * digest of its requests, which changes with its migration files wherever they are. For a script, whose code
  * already has a digest, returns ''.
  *
@@ -50,16 +54,36 @@ const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANN
  */
 export async function runMigration(migration: Migration, target: MigrationTarget): Promise<string> {
   const folder = mkdtempSync(join(target.folder, 'm'));
+  let view: View | undefined;
+  try {
+    view = await openView({
+      folder,
+      directory: migration.kind === 'command' ? migration.cwd : dirname(migration.file),
+    });
+    if (!view.isThrowaway) process.emitWarning(REAL_FILES_WARNING);
+    return await runInView(migration, target, view, folder);
+  } finally {
+    await view?.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function runInView(
+  migration: Migration,
+  target: MigrationTarget,
+  view: View,
+  folder: string,
+): Promise<string> {
   const requests: string[] = [];
-  const gateway = await openGateway(folder, (client) =>
+  const gateway = await openGateway(view, folder, (client) =>
     target.accept(client, (bytes) => {
       requests.push(createHash('sha256').update(bytes).digest('base64'));
       sandbox.tick();
       sandbox.touch();
     }),
   );
-  const companions = await openCompanions(folder);
-  const sandbox = new Sandbox(folder, gateway);
+  const companions = await openCompanions(view, folder);
+  const sandbox = new Sandbox(view, folder, gateway);
   sandbox.route(companions.routes);
   const env = { ...inheritedEnv(), ...target.variables(gateway.port) };
   const [name, position] =
@@ -91,7 +115,6 @@ export async function runMigration(migration: Migration, target: MigrationTarget
   } finally {
     companions.close();
     sandbox.close();
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -127,13 +150,13 @@ export async function runInSandbox(
   const { file, code } = migration;
   // The bundle is written next to the script, so that it finds the script's packages.
   const bundle = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.mjs`);
-  writeFileSync(bundle, code);
+  const remove = await sandbox.view.writeFile(bundle, code);
   try {
     const launch = { ...scriptLaunch(bundle, sandbox.folder), cwd: process.cwd(), ...options };
     const outcome = await sandbox.run({ ...launch, env: { ...env, TZ: 'UTC' } });
     return { ...outcome, output: outcome.output.replaceAll(bundle, file) };
   } finally {
-    rmSync(bundle, { force: true });
+    remove();
   }
 }
 
@@ -142,6 +165,8 @@ function hintFor(output: string, sandbox: Sandbox): string {
     return '. The temporary database has no TLS: switch that off with migrate: { command, env }';
   if (/\b(?:connect|socket): permission denied/i.test(output))
     return ". A statically linked tool reaches only the address in DATABASE_URL, never a Unix socket, and only on Linux 6.7 or newer with Landlock. Otherwise, name its SQL files with 'schema'";
+  const [explanation] = explainViewErrors(output);
+  if (explanation !== undefined) return `. Note that ${explanation}`;
   const port = sandbox.refusedPort;
   return port !== 0 && /ECONNREFUSED|refused/i.test(output)
     ? `. It can only reach the temporary database, and tried port ${port}`

@@ -9,6 +9,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { openView } from '../../../view/open-view.ts';
+import { REAL_MACHINE } from '../../../view/view.ts';
 import { openGateway } from './gateway.ts';
 import { Sandbox } from './sandbox.ts';
 
@@ -38,15 +40,18 @@ afterAll(() => {
 async function inSandbox<T>(
   work: (sandbox: Sandbox, port: number) => Promise<T>,
   useLandlock = true,
+  hasView = true,
 ): Promise<T> {
   const folder = mkdtempSync(join(root, 'm'));
-  const gateway = await openGateway(folder, (client) => client.end('gateway'));
-  const sandbox = new Sandbox(folder, gateway, useLandlock);
+  const view = hasView ? await openView({ folder, directory: root }) : REAL_MACHINE;
+  const gateway = await openGateway(view, folder, (client) => client.end('gateway'));
+  const sandbox = new Sandbox(view, folder, gateway, useLandlock);
   try {
     return await work(sandbox, gateway.port);
   } finally {
     gateway.close();
     sandbox.close();
+    await view.close();
   }
 }
 
@@ -111,7 +116,8 @@ it('runs nothing on a kernel that cannot confine a statically linked program', a
   const { outputFiles } = await build({
     stdin: {
       contents: `import { Sandbox } from './sandbox.ts';
-        new Sandbox(${JSON.stringify(folder)}, { port: ${decoyPort}, socket: '' })
+        import { REAL_MACHINE } from '../../../view/view.ts';
+        new Sandbox(REAL_MACHINE, ${JSON.stringify(folder)}, { port: ${decoyPort}, socket: '' })
           .run({ argv: ['touch', 'ran'], cwd: ${JSON.stringify(folder)}, env: process.env, timeoutMs: 30000 })
           .catch(({ message }) => console.log(message));`,
       resolveDir: import.meta.dirname,
@@ -155,7 +161,7 @@ it('ends a busy wait, a command that hangs, and the processes that a command lea
       output: '',
     });
     const { output } = await run(sandbox, ['sh', '-c', 'sleep 600 & echo $!']);
-    expect(execFileSync('sh', ['-c', `cat /proc/${output}/cmdline 2>/dev/null; true`])).toHaveLength(0);
+    expect((await run(sandbox, ['sh', '-c', `cat /proc/${output}/cmdline 2>/dev/null`])).output).toBe('');
   }));
 
 it('runs nothing if the library cannot be loaded', () =>
@@ -166,14 +172,22 @@ it('runs nothing if the library cannot be loaded', () =>
     );
   }));
 
-it.runIf(process.getuid?.() === 0)('rejects connections from other users', () =>
-  inSandbox(async (_sandbox, port) => {
-    const read = async (uid: number): Promise<string> =>
-      (await promisify(execFile)('bash', ['-c', `cat </dev/tcp/127.0.0.1/${port}; true`], { uid, cwd: '/' }))
-        .stdout;
-    expect(await read(0)).toBe('gateway');
-    expect(await read(65_534)).toBe('');
-  }),
+it.runIf(process.getuid?.() === 0)('rejects connections from other users of the real machine', () =>
+  inSandbox(
+    async (_sandbox, port) => {
+      const read = async (uid: number): Promise<string> =>
+        (
+          await promisify(execFile)('bash', ['-c', `cat </dev/tcp/127.0.0.1/${port}; true`], {
+            uid,
+            cwd: '/',
+          })
+        ).stdout;
+      expect(await read(0)).toBe('gateway');
+      expect(await read(65_534)).toBe('');
+    },
+    true,
+    false,
+  ),
 );
 
 it('reports how a command has ended, with the end of its output', () =>

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -6,6 +6,7 @@ import { inflateRawSync } from 'node:zlib';
 import { START_OF_RUN } from '../../../../../sim/format/text/run-times.ts';
 import { watchForIdleness } from './idle-processes.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
+import type { View } from '../../../view/view.ts';
 import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
 
 /**
@@ -72,8 +73,9 @@ export interface SandboxResult {
   readonly output: string;
 }
 
-/** Runs real processes whose connections all go to one gateway, with a repeatable clock and repeatable random numbers. */
+/** Runs real processes in a view, whose connections all go to one gateway, with a repeatable clock and repeatable random numbers. */
 export class Sandbox {
+  readonly view: View;
   readonly folder: string;
   private readonly file: number;
   private readonly env: Readonly<Record<string, string>>;
@@ -82,10 +84,10 @@ export class Sandbox {
   touch: () => void = () => {};
 
   /**
-   * Creates a sandbox in a private `folder`. With `useLandlock` false, it behaves as on a kernel without
+   * Creates a sandbox in the `folder` that its view shares. With `useLandlock` false, it behaves as on a kernel without
    * Landlock.
    */
-  constructor(folder: string, gateway: GatewayAddress, useLandlock = true) {
+  constructor(view: View, folder: string, gateway: GatewayAddress, useLandlock = true) {
     const [library, shared, temporary] = ['preloaded.so', 'shared', 'tmp'].map((name) =>
       join(folder, name),
     ) as [string, string, string];
@@ -99,6 +101,7 @@ export class Sandbox {
     bytes.write(gateway.socket, SOCKET, TEMPORARY - SOCKET - 1);
     bytes.write(`${temporary}/`, TEMPORARY, RUNS_TESTS - TEMPORARY - 1);
     writeFileSync(shared, bytes);
+    this.view = view;
     this.folder = folder;
     this.file = openSync(shared, 'r+');
     this.env = { LD_PRELOAD: library, LOCKSTEP_MIGRATION: shared, TMPDIR: temporary };
@@ -181,12 +184,12 @@ export class Sandbox {
   }: SandboxLaunch): Promise<SandboxResult> {
     // The library confines the first process that finds this unset.
     writeSync(this.file, Buffer.alloc(4), 0, 4, CONFINEMENT);
-    const child = spawn('/bin/sh', ['-c', WRAPPER, 'lockstep-migrate', ...argv], {
+    const child = this.view.spawn(['/bin/sh', '-c', WRAPPER, 'lockstep-migrate', ...argv], {
       cwd,
       env: { ...env, ...this.env },
       detached: true,
       stdio: Array.from({ length: serve === undefined ? 3 : 4 }, () => 'pipe' as const),
-    });
+    }) as ChildProcessWithoutNullStreams;
     let [output, wasIdle] = ['', false];
     const idleness = watchForIdleness(child.pid ?? 0, maxIdleMs, () => {
       wasIdle = true;

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { REAL_MACHINE } from '../../../view/view.ts';
 import { openGateway } from './gateway.ts';
 import { Sandbox } from './sandbox.ts';
 
@@ -36,10 +37,11 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
+/** The sandbox has no view, as on a disposable machine, where it alone keeps a command from other servers. */
 async function sandboxFor(use: string): Promise<(line: string) => Promise<string>> {
   const folder = mkdtempSync(join(root, 'm'));
-  const gateway = await openGateway(folder, (client) => client.end());
-  const sandbox = new Sandbox(folder, gateway, use !== 'migrations without Landlock');
+  const gateway = await openGateway(REAL_MACHINE, folder, (client) => client.end());
+  const sandbox = new Sandbox(REAL_MACHINE, folder, gateway, use !== 'migrations without Landlock');
   if (use === 'start scripts and tests') sandbox.routeTests(new Map());
   onTestFinished(() => void [gateway.close(), sandbox.close()]);
   return async (line) =>

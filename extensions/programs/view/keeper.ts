@@ -1,0 +1,71 @@
+import type { ChildProcess } from 'node:child_process';
+import type { ServerAddress } from './view.ts';
+
+/**
+ * The program that keeps a view open for as long as its channel to Lockstep is. A socket belongs to the network in which
+ * it was created, so it creates sockets there and hands them out, and nothing is relayed. Its title keeps it out of a
+ * test's `pkill node`. A connection is paused, because data that arrived before the handover would be lost.
+ */
+export const KEEPER = `
+const net = require('node:net');
+process.title = 'lockstep-view';
+process.on('disconnect', () => process.exit()).on('message', ({ id, listen, connect, write }) => {
+  const reply = (handle, sent) => process.send({ id }, handle, sent);
+  const fail = (error) => process.send({ id, error: { message: error.message, code: error.code } });
+  if (listen) {
+    const server = net.createServer().on('error', fail).listen(listen, () => reply(server, () => server.close()));
+  } else if (connect) {
+    const socket = net.connect(connect, () => reply(socket)).pause().once('error', fail);
+  } else require('node:fs').writeFile(...write, (error) => (error ? fail(error) : reply()));
+});
+process.send({ id: 0 });`;
+
+/** What the keeper can do. */
+export type KeeperRequest =
+  | { readonly listen: ServerAddress }
+  | { readonly connect: ServerAddress }
+  | { readonly write: readonly [path: string, text: string] };
+
+interface Reply {
+  readonly id: number;
+  readonly error?: { readonly message: string; readonly code: string };
+}
+
+/** Lockstep's end of the channel to a keeper. */
+export class Keeper {
+  /** Resolves when the view has been built, and rejects if the launcher ends first. */
+  readonly ready: Promise<unknown>;
+  private readonly child: ChildProcess;
+  private readonly waiting = new Map<number, PromiseWithResolvers<unknown>>();
+  private lastId = 0;
+
+  constructor(child: ChildProcess) {
+    this.child = child;
+    this.ready = this.replyTo(0);
+    child.on('message', (message, handle) => {
+      const { id, error } = message as Reply;
+      if (error === undefined) this.waiting.get(id)?.resolve(handle);
+      else this.waiting.get(id)?.reject(Object.assign(new Error(error.message), error));
+      this.waiting.delete(id);
+    });
+    const end = (error: Error): void => {
+      for (const { reject } of this.waiting.values()) reject(error);
+      this.waiting.clear();
+    };
+    child.on('error', end).on('disconnect', () => end(new Error('the view has ended')));
+  }
+
+  /** Resolves to the server or the socket that the keeper has created, if any. */
+  request(request: KeeperRequest): Promise<unknown> {
+    const id = (this.lastId += 1);
+    const reply = this.replyTo(id);
+    this.child.send({ id, ...request });
+    return reply;
+  }
+
+  private replyTo(id: number): Promise<unknown> {
+    const reply = Promise.withResolvers<unknown>();
+    this.waiting.set(id, reply);
+    return reply.promise;
+  }
+}
