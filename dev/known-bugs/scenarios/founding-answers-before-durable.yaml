@@ -1,0 +1,13 @@
+name: founding-answers-before-durable
+summary: a known bug
+seed: 83
+system: controllers
+cluster: { nodes: 2, config: { discovery: { bootstrapExpect: 2 } } }
+network: { order: fifo }
+disk: { latency: 0s, groupCommit: true }
+workload: { clients: 0, rate: 0/s }
+duration: 1.440644s
+recovery: 0s
+faults: []
+requests: []
+properties: [ founding-agrees ]

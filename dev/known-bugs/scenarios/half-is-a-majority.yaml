@@ -1,0 +1,12 @@
+name: half-is-a-majority
+summary: a known bug
+seed: 1
+cluster: { nodes: 4, config: { raft: { heartbeatTimeout: 977.453ms } } }
+network: { order: fifo }
+disk: { latency: 0s }
+workload: { clients: 0, rate: 0/s }
+duration: 1.17131s
+recovery: 0s
+faults: []
+requests: []
+properties: [ votes-count-once ]

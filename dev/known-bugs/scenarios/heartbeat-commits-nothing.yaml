@@ -1,0 +1,12 @@
+name: heartbeat-commits-nothing
+summary: a known bug
+seed: 1
+cluster: { nodes: 2, config: { raft: { heartbeatTimeout: 977.453ms } } }
+network: { order: fifo }
+disk: { latency: 0s }
+workload: { clients: 0, rate: 0/s }
+duration: 1.303535s
+recovery: 0s
+faults: []
+requests: []
+properties: [ appends-take-effect ]

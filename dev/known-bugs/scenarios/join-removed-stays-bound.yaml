@@ -1,0 +1,235 @@
+name: join-removed-stays-bound
+summary: a known bug
+seed: 31
+system: controllers
+cluster: { nodes: 4, spares: 2, config: { raft: { electionTimeout: 1.127912s, heartbeatTimeout: 1.839472s, snapshotThreshold: 80, trailingLogs: 17 }, controller: { join: { timeout: 16.336062s, stepTimeout: 4.996316s, bindTimeout: 7.034135s, reservationTime: 58.964559s } } } }
+network: { latency: 10ms..100ms }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 1, rate: 0/s, keys: 1, attemptTimeout: 1.127912s, backoff: 50ms..200ms }
+duration: 2m51.82568s
+recovery: 0s
+faults:
+  - { at: 4.171007s, isolate: ctrl2, for: 1.345042s }
+  - { at: 9.455017s, remove: ctrl6, by: operator }
+  - { at: 12.29013s, start: ctrl6 }
+  - { at: 12.29013s, start: ctrl6 }
+  - { at: 13.734844s, join: { node: ctrl6, as: learner, via: ctrl2, address: tls:ctrl1.lockstep:1280 }, by: client1 }
+  - { at: 14.92896s, crash: "@leader", for: 1.140518s }
+  - { at: 17.557086s, join: { node: ctrl6, as: learner, via: ctrl6 }, by: operator }
+  - { at: 23.868746s, crash: ctrl4, for: 1.163063s }
+  - { at: 25.798236s, remove: ctrl5, by: operator }
+  - { at: 29.865155s, start: ctrl5 }
+  - { at: 29.865155s, crash: "@leader", for: 727.717ms, afterSend: { message: join-check, n: 1 } }
+  - { at: 43.07906s, crash: "@leader", for: 23.025631s, onSave: 2 }
+  - { at: 43.463035s, join: { node: ctrl6, via: ctrl4 }, by: client1 }
+  - { at: 46.486994s, transfer: { to: ctrl1 }, by: operator }
+  - { at: 46.828642s, pause: { node: ctrl1, for: 2.420994s } }
+  - { at: 59.482075s, crash: "@leader", for: 21.080214s, afterSend: { message: append, n: 2 } }
+  - { at: 1m0.973386s, join: { node: ctrl6, via: ctrl2, address: tls:ctrl1.lockstep:1280 }, by: operator }
+  - { at: 1m23.098126s, crash: "@leader", for: 9.672531s, afterSend: { message: join-check, n: 3 } }
+  - { at: 1m25.968733s, partition: [ [ ctrl1 ], [ ctrl3, ctrl6, ctrl2 ] ], for: 1.234571s }
+  - { at: 1m25.968733s, partition: [ [ ctrl4 ], [ ctrl6, ctrl2, ctrl5 ] ], for: 1.234571s }
+  - { at: 1m25.968733s, partition: [ [ ctrl3 ], [ ctrl2, ctrl5 ] ], for: 1.234571s }
+  - { at: 1m25.968733s, partition: [ [ ctrl6 ], [ ctrl5 ] ], for: 1.234571s }
+  - { at: 1m28.924948s, remove: ctrl5, by: operator }
+  - { at: 1m29.368793s, diskWipe: { node: ctrl5, for: 871.671ms } }
+  - { at: 1m30.240464s, start: ctrl5 }
+  - { at: 1m30.240464s, start: ctrl5 }
+  - { at: 1m30.31766s, join: { node: ctrl5, via: "@leader" }, by: operator }
+  - { at: 1m36.853993s, join: { node: ctrl5, as: learner, via: ctrl5 }, by: client1 }
+  - { at: 1m45.362902s, join: { node: ctrl5, via: ctrl5 }, by: operator }
+  - { at: 1m56.883384s, isolate: ctrl3, for: 23.938695s }
+  - { at: 1m57.481998s, join: { node: ctrl5, as: learner, via: ctrl3 }, by: client1 }
+  - { at: 2m11.808996s, join: { node: ctrl6, as: learner }, by: client1 }
+  - { at: 2m13.318669s, cut: { from: "@leader", to: ctrl6, for: 2.126367s } }
+  - { at: 2m27.607015s, remove: ctrl5, by: operator }
+  - { at: 2m30.143592s, diskWipe: { node: ctrl5, for: 688.118ms } }
+  - { at: 2m30.83171s, start: ctrl5 }
+  - { at: 2m30.83171s, start: ctrl5 }
+  - { at: 2m31.350842s, join: { node: ctrl5, via: ctrl2 }, by: operator }
+  - { at: 2m33.029254s, isolate: "@leader", for: 4.365233s }
+  - { at: 2m34.774661s, remove: ctrl5, by: operator }
+  - { at: 2m37.338329s, join: { node: ctrl5 }, by: client1 }
+  - { at: 2m40.476435s, crash: "@leader", for: 2.22856s }
+  - { at: 2m41.993716s, join: { node: ctrl5, via: ctrl3 }, by: operator }
+  - { at: 2m43.662073s, isolate: ctrl5, for: 5.481942s }
+  - { at: 2m47.871475s, remove: ctrl6, by: operator }
+  - { at: 2m49.118557s, join: { node: ctrl5, via: ctrl1 }, by: operator }
+  - { at: 2m50.080594s, diskWipe: { node: ctrl5, for: 578.876ms } }
+  - { at: 2m51.509872s, join: { node: ctrl6, via: ctrl2 }, by: operator }
+requests:
+  - { at: 1.549789s, client: client1, cas: { key: 1, value: 1000001 } }
+  - { at: 2.994787s, client: client1, get: { key: 2 } }
+  - { at: 3.346195s, client: client1, get: { key: 4 } }
+  - { at: 3.655385s, client: client1, cas: { key: 3, value: 1000002 } }
+  - { at: 3.843668s, client: client1, put: { key: 1, value: 1000003 } }
+  - { at: 5.013398s, client: client1, cas: { key: 0, value: 1000004 } }
+  - { at: 6.545376s, client: client1, get: { key: 3 } }
+  - { at: 7.780837s, client: client1, get: { key: 1 } }
+  - { at: 8.743139s, client: client1, put: { key: 1, value: 1000005 } }
+  - { at: 10.32515s, client: client1, put: { key: 4, value: 1000006 } }
+  - { at: 10.824777s, client: client1, put: { key: 4, value: 1000007 } }
+  - { at: 10.960591s, client: client1, get: { key: 1 } }
+  - { at: 11.368966s, client: client1, put: { key: 3, value: 1000008 } }
+  - { at: 11.871541s, client: client1, cas: { key: 3, expected: 1000009, value: 1000009 } }
+  - { at: 13.650708s, client: client1, cas: { key: 1, expected: 1000005, value: 1000010 } }
+  - { at: 14.973004s, client: client1, put: { key: 0, value: 1000011 } }
+  - { at: 15.846931s, client: client1, put: { key: 3, value: 1000012 } }
+  - { at: 16.66166s, client: client1, put: { key: 3, value: 1000013 } }
+  - { at: 18.221906s, client: client1, get: { key: 3 } }
+  - { at: 19.350249s, client: client1, cas: { key: 4, expected: 1000007, value: 1000014 } }
+  - { at: 20.100237s, client: client1, cas: { key: 4, expected: 1000014, value: 1000015 } }
+  - { at: 21.616189s, client: client1, get: { key: 1 } }
+  - { at: 22.367669s, client: client1, get: { key: 3 } }
+  - { at: 22.968881s, client: client1, cas: { key: 1, value: 1000016 } }
+  - { at: 23.872832s, client: client1, get: { key: 4 } }
+  - { at: 24.491798s, client: client1, get: { key: 4 } }
+  - { at: 25.500879s, client: client1, get: { key: 3 } }
+  - { at: 25.712931s, client: client1, get: { key: 2 } }
+  - { at: 26.986959s, client: client1, cas: { key: 3, value: 1000017 } }
+  - { at: 27.14581s, client: client1, get: { key: 2 } }
+  - { at: 28.213519s, client: client1, get: { key: 1 } }
+  - { at: 29.837482s, client: client1, get: { key: 1 } }
+  - { at: 30.421933s, client: client1, get: { key: 3 } }
+  - { at: 30.725334s, client: client1, cas: { key: 0, expected: 1000011, value: 1000018 } }
+  - { at: 32.148441s, client: client1, put: { key: 2, value: 1000019 } }
+  - { at: 33.9709s, client: client1, put: { key: 4, value: 1000020 } }
+  - { at: 35.686315s, client: client1, put: { key: 4, value: 1000021 } }
+  - { at: 36.370289s, client: client1, put: { key: 1, value: 1000022 } }
+  - { at: 37.542842s, client: client1, cas: { key: 2, expected: 1000019, value: 1000023 } }
+  - { at: 39.260072s, client: client1, put: { key: 1, value: 1000024 } }
+  - { at: 39.976298s, client: client1, put: { key: 4, value: 1000025 } }
+  - { at: 40.114417s, client: client1, put: { key: 1, value: 1000026 } }
+  - { at: 41.107519s, client: client1, cas: { key: 4, value: 1000027 } }
+  - { at: 42.759757s, client: client1, get: { key: 1 } }
+  - { at: 43.622909s, client: client1, put: { key: 0, value: 1000028 } }
+  - { at: 45.044128s, client: client1, get: { key: 1 } }
+  - { at: 46.246821s, client: client1, get: { key: 2 } }
+  - { at: 47.796124s, client: client1, cas: { key: 2, expected: 1000023, value: 1000029 } }
+  - { at: 48.236842s, client: client1, get: { key: 0 } }
+  - { at: 48.895763s, client: client1, put: { key: 1, value: 1000030 } }
+  - { at: 49.239591s, client: client1, put: { key: 1, value: 1000031 } }
+  - { at: 49.561952s, client: client1, get: { key: 0 } }
+  - { at: 49.903952s, client: client1, get: { key: 3 } }
+  - { at: 50.633119s, client: client1, put: { key: 3, value: 1000032 } }
+  - { at: 51.20322s, client: client1, get: { key: 2 } }
+  - { at: 52.341715s, client: client1, put: { key: 1, value: 1000033 } }
+  - { at: 52.963678s, client: client1, put: { key: 3, value: 1000034 } }
+  - { at: 53.784746s, client: client1, get: { key: 1 } }
+  - { at: 54.7764s, client: client1, get: { key: 4 } }
+  - { at: 55.486766s, client: client1, put: { key: 4, value: 1000035 } }
+  - { at: 55.918601s, client: client1, cas: { key: 0, expected: 1000028, value: 1000036 } }
+  - { at: 56.675527s, client: client1, get: { key: 4 } }
+  - { at: 57.374488s, client: client1, cas: { key: 2, expected: 1000029, value: 1000037 } }
+  - { at: 58.755465s, client: client1, put: { key: 1, value: 1000038 } }
+  - { at: 1m0.251769s, client: client1, get: { key: 3 } }
+  - { at: 1m1.17405s, client: client1, put: { key: 0, value: 1000039 } }
+  - { at: 1m2.267943s, client: client1, put: { key: 1, value: 1000040 } }
+  - { at: 1m2.431488s, client: client1, cas: { key: 3, expected: 1000041, value: 1000041 } }
+  - { at: 1m3.182907s, client: client1, put: { key: 3, value: 1000042 } }
+  - { at: 1m3.94297s, client: client1, cas: { key: 2, expected: 1000037, value: 1000043 } }
+  - { at: 1m4.971746s, client: client1, get: { key: 3 } }
+  - { at: 1m6.16775s, client: client1, put: { key: 4, value: 1000044 } }
+  - { at: 1m8.058429s, client: client1, get: { key: 0 } }
+  - { at: 1m9.562916s, client: client1, put: { key: 4, value: 1000045 } }
+  - { at: 1m10.718154s, client: client1, put: { key: 4, value: 1000046 } }
+  - { at: 1m10.837388s, client: client1, get: { key: 2 } }
+  - { at: 1m12.42469s, client: client1, cas: { key: 4, expected: 1000047, value: 1000047 } }
+  - { at: 1m13.490828s, client: client1, get: { key: 1 } }
+  - { at: 1m14.929127s, client: client1, get: { key: 3 } }
+  - { at: 1m16.57018s, client: client1, put: { key: 0, value: 1000048 } }
+  - { at: 1m17.848654s, client: client1, get: { key: 2 } }
+  - { at: 1m19.723177s, client: client1, cas: { key: 2, expected: 1000043, value: 1000049 } }
+  - { at: 1m19.943356s, client: client1, put: { key: 0, value: 1000050 } }
+  - { at: 1m21.729156s, client: client1, get: { key: 1 } }
+  - { at: 1m22.811426s, client: client1, put: { key: 0, value: 1000051 } }
+  - { at: 1m24.648195s, client: client1, put: { key: 3, value: 1000052 } }
+  - { at: 1m25.439141s, client: client1, get: { key: 1 } }
+  - { at: 1m26.807243s, client: client1, put: { key: 3, value: 1000053 } }
+  - { at: 1m28.289402s, client: client1, cas: { key: 0, expected: 1000051, value: 1000054 } }
+  - { at: 1m29.116666s, client: client1, get: { key: 0 } }
+  - { at: 1m30.467478s, client: client1, get: { key: 0 } }
+  - { at: 1m31.15223s, client: client1, cas: { key: 0, value: 1000055 } }
+  - { at: 1m32.261134s, client: client1, put: { key: 1, value: 1000056 } }
+  - { at: 1m33.428613s, client: client1, get: { key: 4 } }
+  - { at: 1m35.086122s, client: client1, put: { key: 2, value: 1000057 } }
+  - { at: 1m35.42907s, client: client1, put: { key: 3, value: 1000058 } }
+  - { at: 1m36.815588s, client: client1, put: { key: 0, value: 1000059 } }
+  - { at: 1m37.165153s, client: client1, get: { key: 1 } }
+  - { at: 1m38.178848s, client: client1, get: { key: 4 } }
+  - { at: 1m38.398512s, client: client1, cas: { key: 1, expected: 1000056, value: 1000060 } }
+  - { at: 1m38.670905s, client: client1, get: { key: 3 } }
+  - { at: 1m40.47121s, client: client1, put: { key: 1, value: 1000061 } }
+  - { at: 1m42.101864s, client: client1, get: { key: 0 } }
+  - { at: 1m42.250256s, client: client1, get: { key: 1 } }
+  - { at: 1m43.246187s, client: client1, cas: { key: 4, expected: 1000047, value: 1000062 } }
+  - { at: 1m43.849258s, client: client1, get: { key: 4 } }
+  - { at: 1m45.282271s, client: client1, put: { key: 0, value: 1000063 } }
+  - { at: 1m45.938581s, client: client1, get: { key: 0 } }
+  - { at: 1m46.509081s, client: client1, get: { key: 2 } }
+  - { at: 1m47.431303s, client: client1, put: { key: 1, value: 1000064 } }
+  - { at: 1m47.834811s, client: client1, get: { key: 1 } }
+  - { at: 1m49.623278s, client: client1, put: { key: 3, value: 1000065 } }
+  - { at: 1m51.377193s, client: client1, get: { key: 4 } }
+  - { at: 1m52.386109s, client: client1, cas: { key: 1, value: 1000066 } }
+  - { at: 1m54.189646s, client: client1, cas: { key: 1, expected: 1000066, value: 1000067 } }
+  - { at: 1m54.742228s, client: client1, put: { key: 1, value: 1000068 } }
+  - { at: 1m56.038478s, client: client1, put: { key: 1, value: 1000069 } }
+  - { at: 1m57.868978s, client: client1, put: { key: 0, value: 1000070 } }
+  - { at: 1m58.026738s, client: client1, get: { key: 2 } }
+  - { at: 1m59.455731s, client: client1, get: { key: 1 } }
+  - { at: 1m59.91333s, client: client1, put: { key: 1, value: 1000071 } }
+  - { at: 2m0.838254s, client: client1, put: { key: 3, value: 1000072 } }
+  - { at: 2m2.451174s, client: client1, put: { key: 4, value: 1000073 } }
+  - { at: 2m3.568039s, client: client1, get: { key: 2 } }
+  - { at: 2m4.91278s, client: client1, cas: { key: 4, expected: 1000073, value: 1000074 } }
+  - { at: 2m6.54663s, client: client1, get: { key: 2 } }
+  - { at: 2m6.741693s, client: client1, get: { key: 2 } }
+  - { at: 2m7.2379s, client: client1, put: { key: 3, value: 1000075 } }
+  - { at: 2m8.216435s, client: client1, put: { key: 1, value: 1000076 } }
+  - { at: 2m8.481699s, client: client1, put: { key: 4, value: 1000077 } }
+  - { at: 2m9.013428s, client: client1, cas: { key: 3, value: 1000078 } }
+  - { at: 2m9.207456s, client: client1, put: { key: 2, value: 1000079 } }
+  - { at: 2m10.260105s, client: client1, cas: { key: 0, expected: 1000070, value: 1000080 } }
+  - { at: 2m11.455319s, client: client1, get: { key: 3 } }
+  - { at: 2m11.992554s, client: client1, get: { key: 4 } }
+  - { at: 2m13.312958s, client: client1, get: { key: 2 } }
+  - { at: 2m14.274655s, client: client1, cas: { key: 3, value: 1000081 } }
+  - { at: 2m15.746179s, client: client1, get: { key: 3 } }
+  - { at: 2m17.055806s, client: client1, get: { key: 0 } }
+  - { at: 2m18.830885s, client: client1, put: { key: 0, value: 1000082 } }
+  - { at: 2m20.178654s, client: client1, put: { key: 1, value: 1000083 } }
+  - { at: 2m20.696923s, client: client1, get: { key: 4 } }
+  - { at: 2m21.544559s, client: client1, put: { key: 2, value: 1000084 } }
+  - { at: 2m22.568243s, client: client1, cas: { key: 1, expected: 1000083, value: 1000085 } }
+  - { at: 2m22.903121s, client: client1, put: { key: 1, value: 1000086 } }
+  - { at: 2m23.964993s, client: client1, get: { key: 2 } }
+  - { at: 2m24.338742s, client: client1, put: { key: 4, value: 1000087 } }
+  - { at: 2m24.903532s, client: client1, cas: { key: 3, expected: 1000081, value: 1000088 } }
+  - { at: 2m26.758258s, client: client1, put: { key: 4, value: 1000089 } }
+  - { at: 2m28.220607s, client: client1, put: { key: 2, value: 1000090 } }
+  - { at: 2m29.491834s, client: client1, get: { key: 1 } }
+  - { at: 2m30.522783s, client: client1, cas: { key: 1, value: 1000091 } }
+  - { at: 2m31.69595s, client: client1, cas: { key: 0, expected: 1000082, value: 1000092 } }
+  - { at: 2m32.024609s, client: client1, get: { key: 2 } }
+  - { at: 2m33.150674s, client: client1, get: { key: 3 } }
+  - { at: 2m34.847661s, client: client1, put: { key: 2, value: 1000093 } }
+  - { at: 2m35.575473s, client: client1, put: { key: 0, value: 1000094 } }
+  - { at: 2m37.067145s, client: client1, put: { key: 4, value: 1000095 } }
+  - { at: 2m37.698604s, client: client1, put: { key: 3, value: 1000096 } }
+  - { at: 2m39.198091s, client: client1, get: { key: 1 } }
+  - { at: 2m40.617619s, client: client1, cas: { key: 2, expected: 1000093, value: 1000097 } }
+  - { at: 2m40.902543s, client: client1, put: { key: 4, value: 1000098 } }
+  - { at: 2m41.346176s, client: client1, get: { key: 4 } }
+  - { at: 2m42.199896s, client: client1, get: { key: 0 } }
+  - { at: 2m42.430393s, client: client1, put: { key: 1, value: 1000099 } }
+  - { at: 2m43.545839s, client: client1, put: { key: 3, value: 1000100 } }
+  - { at: 2m43.788447s, client: client1, put: { key: 4, value: 1000101 } }
+  - { at: 2m44.532752s, client: client1, put: { key: 2, value: 1000102 } }
+  - { at: 2m46.410634s, client: client1, get: { key: 0 } }
+  - { at: 2m47.550798s, client: client1, put: { key: 3, value: 1000103 } }
+  - { at: 2m48.191697s, client: client1, get: { key: 0 } }
+  - { at: 2m48.479694s, client: client1, get: { key: 1 } }
+  - { at: 2m50.11473s, client: client1, cas: { key: 1, value: 1000104 } }
+  - { at: 2m50.412295s, client: client1, get: { key: 4 } }
+properties: [ join-rejects-initialised ]

@@ -1,0 +1,26 @@
+name: join-unreachable-skips-state
+summary: a known bug
+seed: 1
+system: controllers
+cluster: { nodes: 4, spares: 3, config: { raft: { electionTimeout: 1.354183s, heartbeatTimeout: 1.518461s, snapshotThreshold: 79, trailingLogs: 0 }, controller: { join: { timeout: 21.753092s, stepTimeout: 3.021837s, bindTimeout: 8.511223s, reservationTime: 18.327099s } } } }
+network: { latency: 10ms..100ms }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 0, rate: 0/s, keys: 1, attemptTimeout: 1.354183s, backoff: 50ms..200ms }
+duration: 39.272846s
+recovery: 0s
+faults:
+  - { at: 15.042491s, remove: ctrl5, by: operator }
+  - { at: 15.100267s, pause: { node: "@leader", for: 655.851ms } }
+  - { at: 16.413133s, demote: "@leader", by: operator }
+  - { at: 18.042399s, diskWipe: { node: "@removed", for: 631.475ms } }
+  - { at: 18.673874s, start: ctrl5 }
+  - { at: 18.673874s, start: ctrl5 }
+  - { at: 18.673874s, crash: "@leader", for: 22.700991s, afterSend: { message: join-bind, n: 1 } }
+  - { at: 19.555973s, join: { node: ctrl5, via: ctrl5 }, by: operator }
+  - { at: 20.711661s, crash: "@leader", for: 12.342114s }
+  - { at: 35.316199s, crash: "@leader", for: 34.133136s, afterSend: { message: join-bind, n: 1 } }
+  - { at: 36.251008s, join: { node: ctrl2, via: "@leader" }, by: operator }
+  - { at: 37.37231s, demote: ctrl5, by: operator }
+  - { at: 38.207919s, join: { node: ctrl2, as: learner, via: "@follower" }, by: operator }
+requests: []
+properties: [ join-rejects-unreachable ]

@@ -1,0 +1,21 @@
+name: late-refusals-heeded
+summary: a known bug
+seed: 22
+cluster: { nodes: 7, spares: 1, config: { raft: { electionTimeout: 60ms, heartbeatTimeout: 40ms, heartbeatInterval: 20ms, clockDriftBound: 50000ppm, reads: read-index, maxAppendEntries: 4, trailingLogs: 0, maxInflight: 3, maxPending: 3, maxApplyBatch: 3 } } }
+network: { latency: 1.234ms..14.453ms, duplicate: 3.4016% }
+disk: { latency: 0s..10ms }
+clocks: { drift: 50000ppm }
+workload: { clients: 0, rate: 0/s, keys: 1, attemptTimeout: 259.904ms, backoff: 50ms..200ms, patience: 15.396311s }
+duration: 1.706544s
+recovery: 0s
+faults:
+  - { at: 806.962ms, crash: "@follower", for: 7.228ms }
+  - { at: 813.61ms, transfer: { to: "@follower" }, by: operator }
+  - { at: 842.417ms, crash: "@follower", for: 15.782ms }
+  - { at: 850.59ms, isolate: "@leader", for: 107.677ms }
+  - { at: 857.742ms, crash: "@follower", for: 9.239ms }
+  - { at: 932.406ms, transfer: {}, by: operator }
+  - { at: 1.128955s, start: ctrl8 }
+  - { at: 1.614487s, join: { node: ctrl8, as: learner }, by: operator }
+requests: []
+properties: [ refusals-move-back ]

@@ -1,0 +1,15 @@
+name: leader-gives-up-its-vote
+summary: a known bug
+seed: 87
+cluster: { nodes: 3, config: { raft: { electionTimeout: 1.031274s, heartbeatTimeout: 1.277691s, maxAppendEntries: 8, snapshotThreshold: 4, trailingLogs: 1 } } }
+network: { latency: 1ms..40ms }
+disk: { latency: 0s..10ms }
+workload: { clients: 0, rate: 0/s, keys: 3, attemptTimeout: 1.031274s, backoff: 50ms..200ms }
+duration: 12.203333s
+recovery: 0s
+faults:
+  - { at: 4.61793s, demote: ctrl1, by: operator }
+  - { at: 5.276438s, crash: ctrl1, for: 4.61793s }
+  - { at: 6.755443s, isolate: "@leader", for: 2.671747s }
+requests: []
+properties: [ vote-kept-until-committed ]
