@@ -13,8 +13,6 @@ export interface PeerRequirement {
   readonly name: string;
   readonly min: readonly [major: number, minor: number];
   readonly maxMajor: number;
-  /** The newest supported major version that runs on every Node that Lockstep supports. */
-  readonly advisedMajor: number;
 }
 
 /**
@@ -22,17 +20,16 @@ export interface PeerRequirement {
  * installed package.
  */
 export const PEERS = {
-  gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5, advisedMajor: 4 },
+  gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5 },
   // noShrink and noBias are functions since 3.20.
   arbitraries: {
     feature: 'a gate with generated values',
     name: 'fast-check',
     min: [3, 20],
     maxMajor: 5,
-    advisedMajor: 4,
   },
-  redis: { feature: '--queue', name: 'bullmq', min: [5, 56], maxMajor: 6, advisedMajor: 6 },
-  postgres: { feature: '--queue with PostgreSQL', name: 'bullmq', min: [6, 7], maxMajor: 6, advisedMajor: 6 },
+  redis: { feature: '--queue', name: 'bullmq', min: [5, 56], maxMajor: 6 },
+  postgres: { feature: '--queue with PostgreSQL', name: 'bullmq', min: [6, 7], maxMajor: 6 },
 } as const satisfies Record<string, PeerRequirement>;
 
 /**
@@ -52,9 +49,9 @@ export function checkPeer(requirement: PeerRequirement, version = installedVersi
   );
 }
 
-/** Returns the package with its advised version, as an argument for a package manager. */
-export function advisedVersion({ name, advisedMajor }: PeerRequirement): string {
-  return `${name}@${advisedMajor}`;
+/** Returns the package with its newest supported major version, as an argument for a package manager. */
+export function advisedVersion({ name, maxMajor }: PeerRequirement): string {
+  return `${name}@${maxMajor}`;
 }
 
 /** The version of the package that Lockstep's imports resolve to; null if its manifest cannot be read. */

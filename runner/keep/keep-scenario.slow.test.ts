@@ -113,7 +113,7 @@ describe('the regression test that --keep writes for a scenario', () => {
 
   it('names the package that a vitest gate still needs', () => {
     write(manifest('vitest'));
-    expect(keepScenario(failure, sandbox.directory).install).toBe('npm install --save-dev fast-check@4');
+    expect(keepScenario(failure, sandbox.directory).install).toBe('npm install --save-dev fast-check@5');
   });
 
   it('is not overwritten when --keep stores the same failure again', () => {

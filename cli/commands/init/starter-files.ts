@@ -93,8 +93,9 @@ ${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${
 /** The workflow that runs all tests in the folder, for a project's package manager. */
 export function workflowFile({ name, version, install, exec }: PackageManager): StarterFile {
   const usesCorepack = name === 'yarn' && install.includes('--immutable');
+  // Node does not include Corepack. Its commands replace those of any Yarn 1 on the runner, which needs `--force`.
   const setUp = usesCorepack
-    ? 'corepack enable'
+    ? 'npm install --global --force corepack && corepack enable'
     : `npm install --global ${version === undefined ? name : `${name}@${version}`}`;
   const commands = name === 'npm' ? ['npm ci'] : [setUp, [name, ...install].join(' ')];
   return {

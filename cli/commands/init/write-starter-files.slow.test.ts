@@ -53,7 +53,11 @@ describe('init', () => {
     [
       'yarn.lock',
       'yarn@4.9.1+sha512.ab',
-      ['corepack enable', 'yarn install --immutable', 'yarn vitest run lockstep'],
+      [
+        'npm install --global --force corepack && corepack enable',
+        'yarn install --immutable',
+        'yarn vitest run lockstep',
+      ],
     ],
     [
       'package-lock.json',
@@ -72,7 +76,7 @@ describe('init', () => {
     mkdirSync(pathOf('node_modules/vitest'), { recursive: true });
     writeFileSync(pathOf('node_modules/vitest/index.js'), '');
     await run('init');
-    expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check@4$/m);
+    expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check@5$/m);
   });
 
   it('lists the available examples if an unknown one is requested', async () => {
