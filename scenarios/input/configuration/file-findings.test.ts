@@ -55,7 +55,7 @@ it.each([
 it('names the sections that it has not checked', () => {
   const text = `${withEvents(`${SUBSCRIBED}, handler: { type: amqp }`)}\nmetrics: {}\nnetwork: {}`;
   expect(findingsOf(text)).toEqual([
-    { line: 1, column: 1, message: 'these sections were not checked: metrics, events.log.handler' },
+    { line: 1, column: 1, message: 'these sections and keys were not checked: metrics, events.log.handler' },
   ]);
 });
 
@@ -70,4 +70,19 @@ it.each([
   ],
 ])('says what the runs have although the file of %s rules it out', (_name, text, expected) => {
   expect(findingsOf(text, 'run').flatMap(({ rulesOut = [] }) => rulesOut)).toEqual(expected);
+});
+
+it.each([
+  [
+    'edge: { api: { sesionTimeout: 5m } }',
+    'edge.api: the unknown key sesionTimeout is ignored; did you mean sessionTimeout?',
+  ],
+  [
+    'cluster: { dialer: { dialTimout: 5s } }',
+    'cluster.dialer: the unknown key dialTimout is ignored; did you mean dialTimeout?',
+  ],
+  ['web: [{ name: a, colour: red }]', 'these sections and keys were not checked: web[0].colour'],
+])('a key without a rule in %s is named once', (text, message) => {
+  const messages = fileFindings(parseConfiguration('ctrl.yaml', text), 'check').map((each) => each.message);
+  expect(messages.filter((each) => /unknown key|not checked/.test(each))).toEqual([message]);
 });

@@ -28,7 +28,7 @@ export function fileFindings(parsed: ParsedFile, use: 'check' | 'run'): readonly
     ...(assumesRest
       ? ['OpenZiti does not start with this file alone, so the runs take it for an excerpt of a complete one']
       : []),
-    ...(unchecked.length > 0 ? [`these sections were not checked: ${unchecked.join(', ')}`] : []),
+    ...(unchecked.length > 0 ? [`these sections and keys were not checked: ${unchecked.join(', ')}`] : []),
   ];
   return [
     ...defects.map((defect) => ({ ...defect, incomplete: true as const })),

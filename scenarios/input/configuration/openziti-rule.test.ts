@@ -19,7 +19,7 @@ function problemsOf(rule: ValueRule, written: string): string[] {
     { is: 'section', keys: [['key', rule]] },
     source.root,
     new YamlLocation(source, '', problems, []),
-    { missing, unknown: new Set() },
+    { missing, unchecked: [], unknown: new Set() },
   );
   return [
     ...missing,

@@ -1,5 +1,5 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
-import type { Node } from 'yaml';
+import type { Node, YAMLMap } from 'yaml';
 import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import type { YamlLocation } from '../../../sim/format/yaml/yaml-location.ts';
 import { nearestAddress, SCHEMES } from './address-schema.ts';
@@ -44,6 +44,8 @@ export type ValueRule =
   | {
       readonly is: 'section';
       readonly keys: readonly NamedKey[];
+      /** Set if `keys` has every key that OpenZiti reads (`listed`), or if Lockstep's own schema knows them (`schema`). */
+      readonly knownKeys?: 'listed' | 'schema';
       readonly orNothing?: true;
       readonly elseIgnored?: true;
     }
@@ -74,6 +76,8 @@ export interface ValidationContext {
    * Collects the missing keys without which OpenZiti does not start, in the order in which it checks them.
    */
   readonly missing: string[];
+  /** Collects the paths of the keys that have no rule, in sections that may have further keys. */
+  readonly unchecked: string[];
   /** The nodes whose values are unknown, because they refer to an unset variable. */
   readonly unknown: ReadonlySet<unknown>;
 }
@@ -91,8 +95,10 @@ export function validateValue(
   if (context.unknown.has(node) && !NEVER_TEXT.includes(rule.is)) return;
   const { type } = goValueOf(node);
   if (rule.is === 'section') {
-    if (isMap(node)) validateKeys(rule.keys, node, location, context);
-    else if (rule.elseIgnored !== true && !(rule.orNothing === true && type === 'nil')) {
+    if (isMap(node)) {
+      validateKeys(rule.keys, node, location, context);
+      noteOtherKeys(rule, node, location, context);
+    } else if (rule.elseIgnored !== true && !(rule.orNothing === true && type === 'nil')) {
       const names = rule.keys.map(([name]) => name).join(', ');
       reportProblem(node, location, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
     }
@@ -120,6 +126,27 @@ function noteUnknownWord(choices: readonly string[], node: Node | undefined, loc
   const nearest = closestMatch(text, choices);
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
   location.ignore(node, `OpenZiti ignores the unknown value ${location.quote(node)}${hint}`);
+}
+
+/** Warns of the keys of a section that OpenZiti does not read. If not all that it reads are known, it collects them instead. */
+function noteOtherKeys(
+  { keys, knownKeys }: Extract<ValueRule, { is: 'section' }>,
+  section: YAMLMap,
+  location: YamlLocation,
+  context: ValidationContext,
+): void {
+  if (knownKeys === 'schema') return;
+  const names = keys.map(([name]) => name);
+  for (const { key } of section.items) {
+    if (!isScalar(key) || key.value === '<<' || typeof key.value === 'symbol') continue;
+    const name = String(key.value);
+    if (names.includes(name)) continue;
+    const nearest = closestMatch(name, names);
+    const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
+    if (knownKeys === 'listed')
+      location.ignore(key, `the unknown key ${location.quote(key)} is ignored${hint}`);
+    else context.unchecked.push(location.key(name).path);
+  }
 }
 
 function validateKeys(

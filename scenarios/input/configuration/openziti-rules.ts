@@ -3,7 +3,7 @@ import { ifDefined } from '../../../sim/format/yaml/if-defined.ts';
 
 /*
  * The requirements of OpenZiti 2.0 and of 2.1.0-pre2 for the sections that Lockstep does not use, key by key, in the order in which
- * it reads them. Unlisted keys are ignored, or may have any value.
+ * it reads them. The sections of its own code list every key, and those that its libraries read may have further ones.
  */
 
 const MILLISECOND = 1e6;
@@ -16,8 +16,15 @@ const duration: ValueRule = { is: 'duration' };
 const durationString: ValueRule = { is: 'duration', text: true };
 /** A duration for which OpenZiti uses the default if the value is no string. */
 const durationIfString: ValueRule = { is: 'duration', elseDefault: true };
-const section = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys });
-const optional = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys, elseIgnored: true });
+type Section = Extract<ValueRule, { is: 'section' }>;
+const section = (...keys: readonly NamedKey[]): Section => ({ is: 'section', keys, knownKeys: 'listed' });
+const optional = (...keys: readonly NamedKey[]): Section => ({ ...section(...keys), elseIgnored: true });
+/** Marks a section in which OpenZiti may read keys that have no rule. */
+const open = ({ knownKeys: _, ...rule }: Section): Section => rule;
+/** Marks a section whose unknown keys Lockstep's own schema reports. */
+const inSchema = (rule: Section): Section => ({ ...rule, knownKeys: 'schema' });
+/** Defines keys that may have any value. */
+const anyValue = (...names: readonly string[]): NamedKey[] => names.map((name) => [name, { is: 'anything' }]);
 /** Defines a key without which OpenZiti does not start, except if its sibling `unless` is present. */
 const requiredKey = (name: string, rule: ValueRule, why: string, unless?: string): NamedKey => [
   name,
@@ -30,6 +37,7 @@ const hostAndPort: ValueRule = { is: 'host and port' };
 
 /** The keys of a rate limiter whose window has these bounds. */
 const limiter = (from: number, to?: number, defaultMax = 250): readonly NamedKey[] => [
+  ...anyValue('enabled'),
   ['maxSize', numberFrom(from, to)],
   ['minSize', { ...numberFrom(from, to), atMost: { sibling: 'maxSize', defaults: [5, defaultMax] } }],
   ['timeout', duration],
@@ -51,16 +59,18 @@ const adaptation: readonly NamedKey[] = [
   ['decreaseCheckInterval', numberFrom(1)],
 ];
 
-const commandLimiter = section(['maxQueued', numberFrom(10, 2 ** 32 - 1)]);
+const commandLimiter = section(...anyValue('enabled'), ['maxQueued', numberFrom(10, 2 ** 32 - 1)]);
 
 /** The keys that the dialers of peers and of routers share. */
 const retries: readonly NamedKey[] = [
   ['minRetryInterval', durationIfString],
   ['maxRetryInterval', durationIfString],
+  ...anyValue('retryBackoffFactor'),
   ['fastFailureWindow', durationIfString],
 ];
 
 const routerDialer = optional(
+  ...anyValue('enabled', 'groups'),
   ['dialDelay', durationIfString],
   ...retries,
   ['queueSize', numberFrom(1, 2 ** 32 - 1)],
@@ -71,7 +81,7 @@ const alternativeCertificates: NamedKey = [
   'alt_server_certs',
   {
     is: 'list',
-    of: section(requiredKey('server_cert', text, 'the path of a certificate'), ['server_key', text]),
+    of: open(section(requiredKey('server_cert', text, 'the path of a certificate'), ['server_key', text])),
   },
 ];
 
@@ -96,7 +106,7 @@ const network = optional(
     'routerMessaging',
     optional(['queueSize', numberFrom(0, 1_000_000)], ['maxWorkers', numberFrom(1, 10_000)]),
   ],
-  ['hostMetrics', { is: 'section', keys: [['enabled', { is: 'truth' }]], orNothing: true }],
+  ['hostMetrics', { ...section(['enabled', { is: 'truth' }]), orNothing: true }],
   ['pendingLinkTimeoutSeconds', number],
   ['minRouterCost', numberFrom(0, 65_535)],
   ['routerConnectChurnLimit', durationString],
@@ -119,7 +129,7 @@ const cluster = section(
   ['snapshotInterval', { is: 'duration', from: 5 * MILLISECOND }],
   ['commitTimeout', { is: 'duration', from: MILLISECOND }],
   ['logLevel', { is: 'word', choices: ['trace', 'debug', 'info', 'warn', 'error', 'off'], anyCase: true }],
-  ['commandHandler', section(['maxQueueSize', number])],
+  ['commandHandler', inSchema(section(['maxQueueSize', number]))],
   ['applyTimeout', duration],
   ['rateLimiter', optional(...limiter(1), ...adaptation)],
   [
@@ -148,8 +158,8 @@ const channel = optional(
   ['connectTimeout', { is: 'duration', text: true, from: 30 * MILLISECOND, to: MINUTE }],
   ['writeTimeout', durationString],
   ['newListener', { is: 'address' }],
-  ['routerHeartbeats', heartbeats],
-  ['peerHeartbeats', heartbeats],
+  ['routerHeartbeats', open(heartbeats)],
+  ['peerHeartbeats', open(heartbeats)],
   ['connectTimeoutMs', { ...bounded(30, 60_000), overriddenBy: 'connectTimeout' }],
   ['maxOutstandingConnects', bounded(1, 1_000)],
   ['maxQueuedConnects', bounded(1, 5_000)],
@@ -160,6 +170,7 @@ const api = section(
   ['sessionTimeout', durationString],
   ['activityUpdateBatchSize', numberFrom(1, 10_000)],
   ['activityUpdateInterval', { is: 'duration', text: true, from: MILLISECOND, to: 10 * MINUTE }],
+  ...anyValue('disableOidcAutoBinding'),
 );
 
 const signingCert = section(
@@ -193,10 +204,12 @@ const edge: readonly NamedKey[] = [
       ['revocationEnforcerFrequency', durationString],
     ),
   ],
-  ['totp', { is: 'section', keys: [['hostname', { is: 'host' }]], orNothing: true }],
+  ['totp', { ...section(['hostname', { is: 'host' }]), orNothing: true }],
   requiredKey('enrollment', enrollment, 'write enrollment: { signingCert, edgeIdentity, edgeRouter }'),
   ['authRateLimiter', section(...limiter(5, 1_000))],
-  ['identityStatusConfig', section()],
+  ['identityStatusConfig', section(...anyValue('scanInterval', 'unknownTimeout', 'source'))],
+  ['externalJwtSigners', open(optional())],
+  ...anyValue('disablePostureChecks'),
 ];
 
 const bindPoint = section(
@@ -230,29 +243,35 @@ const listener = section(
     {
       is: 'list',
       atLeastOne: true,
-      of: section(requiredKey('binding', binding, 'such as health-checks'), ['options', section()]),
+      of: open(
+        section(requiredKey('binding', binding, 'such as health-checks'), ['options', open(section())]),
+      ),
     },
     'what is served, as in [{ binding: health-checks }]',
   ),
-  requiredKey('bindPoints', { is: 'list', atLeastOne: true, of: bindPoint }, 'where to listen'),
+  requiredKey('bindPoints', { is: 'list', atLeastOne: true, of: open(bindPoint) }, 'where to listen'),
   [
     'identity',
-    section(
-      requiredKey('cert', text, 'the path of a certificate'),
-      requiredKey('server_cert', text, 'the path of a certificate'),
-      requiredKey('key', text, 'the path of its key'),
-      alternativeCertificates,
-      requiredKey('ca', text, 'the path of the authorities that it trusts'),
+    open(
+      section(
+        requiredKey('cert', text, 'the path of a certificate'),
+        requiredKey('server_cert', text, 'the path of a certificate'),
+        requiredKey('key', text, 'the path of its key'),
+        alternativeCertificates,
+        requiredKey('ca', text, 'the path of the authorities that it trusts'),
+      ),
     ),
   ],
   [
     'options',
-    optional(
-      ['readTimeout', timeout],
-      ['idleTimeout', timeout],
-      ['writeTimeout', timeout],
-      ['minTLSVersion', tlsVersion],
-      ['maxTLSVersion', tlsVersion],
+    open(
+      optional(
+        ['readTimeout', timeout],
+        ['idleTimeout', timeout],
+        ['writeTimeout', timeout],
+        ['minTLSVersion', tlsVersion],
+        ['maxTLSVersion', tlsVersion],
+      ),
     ),
   ],
 );
@@ -286,54 +305,73 @@ const subscription = section(
 
 const events: ValueRule = {
   is: 'entries',
-  of: optional(
-    requiredKey('handler', eventHandler, 'write handler: { type: stdout, format: json }'),
-    requiredKey(
-      'subscriptions',
-      { is: 'list', of: subscription },
-      'write subscriptions: [{ type: cluster }]',
+  of: open(
+    optional(
+      requiredKey('handler', open(eventHandler), 'write handler: { type: stdout, format: json }'),
+      requiredKey(
+        'subscriptions',
+        { is: 'list', of: open(subscription) },
+        'write subscriptions: [{ type: cluster }]',
+      ),
     ),
   ),
 };
 
 /** OpenZiti's rules for a whole controller file. `serverStart` reports missing top-level keys. */
-export const OPENZITI: ValueRule = section(
-  ['v', numberFrom(3, 3)],
-  ['identity', identity],
-  ['network', network],
-  ['cluster', cluster],
-  ['db', text],
-  ['additionalTrustDomains', { is: 'list', of: text, elseIgnored: true }],
-  ['trace', optional(['path', text])],
-  [
-    'profile',
-    optional(['memory', optional(['path', text], ['intervalMs', number])], ['cpu', optional(['path', text])]),
-  ],
-  ['ctrl', section(['listener', { is: 'address' }], ['options', channel], ['dialer', routerDialer])],
-  [
-    'healthChecks',
-    optional([
-      'boltCheck',
-      optional(['interval', duration], ['timeout', duration], ['initialDelay', duration]),
-    ]),
-  ],
-  [
-    'command',
-    section(
-      ['background', section(['queueSize', numberFrom(10, 2 ** 30 - 1)], ['delayThreshold', duration])],
-      ['rateLimiter', commandLimiter],
-    ),
-  ],
-  ['commandRateLimiter', { ...commandLimiter, overriddenBy: 'command.rateLimiter' }],
-  [
-    'tls',
-    optional(
-      ['handshakeTimeout', duration],
-      ['rateLimiter', section(...limiter(5, 10_000, 2_500), ...adaptation)],
-    ),
-  ],
-  ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
-  ['edge', { is: 'section', keys: edge, orNothing: true }],
-  ['web', { is: 'list', of: listener }],
-  ['events', events],
+export const OPENZITI: ValueRule = inSchema(
+  section(
+    ['v', numberFrom(3, 3)],
+    ['identity', open(identity)],
+    ['network', network],
+    ['cluster', inSchema(cluster)],
+    ['db', text],
+    ['additionalTrustDomains', { is: 'list', of: text, elseIgnored: true }],
+    ['trace', optional(['path', text])],
+    [
+      'profile',
+      optional(
+        ['memory', optional(['path', text], ['intervalMs', number])],
+        ['cpu', optional(['path', text])],
+      ),
+    ],
+    [
+      'ctrl',
+      inSchema(
+        section(['listener', { is: 'address' }], ['options', inSchema(channel)], ['dialer', routerDialer]),
+      ),
+    ],
+    [
+      'healthChecks',
+      optional([
+        'boltCheck',
+        optional(['interval', duration], ['timeout', duration], ['initialDelay', duration]),
+      ]),
+    ],
+    [
+      'command',
+      section(
+        [
+          'background',
+          section(
+            ...anyValue('enabled', 'dropWhenFull'),
+            ['queueSize', numberFrom(10, 2 ** 30 - 1)],
+            ['delayThreshold', duration],
+          ),
+        ],
+        ['rateLimiter', commandLimiter],
+      ),
+    ],
+    ['commandRateLimiter', { ...commandLimiter, overriddenBy: 'command.rateLimiter' }],
+    [
+      'tls',
+      optional(
+        ['handshakeTimeout', duration],
+        ['rateLimiter', section(...limiter(5, 10_000, 2_500), ...adaptation)],
+      ),
+    ],
+    ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
+    ['edge', { ...section(...edge), orNothing: true }],
+    ['web', { is: 'list', of: open(listener) }],
+    ['events', events],
+  ),
 );

@@ -55,7 +55,7 @@ export type ParsedConfiguration =
       readonly start: ServerStart;
       /** Whether the file has neither `v` nor `identity`, with which a controller's whole file begins. */
       readonly isExcerpt: boolean;
-      /** The paths of the sections that OpenZiti reads, and that were not checked. */
+      /** The paths of the sections and keys that OpenZiti may read, and that were not checked. */
       readonly unchecked: readonly string[];
       readonly server: ServerKeys;
       /**
@@ -114,8 +114,9 @@ export function parseConfiguration(
   // Pass 2: apply OpenZiti's rules. Invalid values go to `faults`, and absent required keys to `missing`.
   const faults: Problem[] = [];
   const missing: string[] = [];
+  const unchecked: string[] = [];
   const faulty = new YamlLocation(source, '', faults, []);
-  validateValue(OPENZITI, root, faulty, { missing, unknown: incomplete });
+  validateValue(OPENZITI, root, faulty, { missing, unchecked, unknown: incomplete });
   // An address that is malformed already has its message.
   if (!faults.some(({ path }) => path.endsWith('.address'))) checkApiAddress(root, faulty, incomplete);
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
@@ -145,7 +146,7 @@ export function parseConfiguration(
       differences: sortByPosition(differences),
       noEffect: whyNoKeyApplies(configuration, root, notes),
       isExcerpt: keyIn(root, 'v') === undefined && keyIn(root, 'identity') === undefined,
-      unchecked: uncheckedSections(root),
+      unchecked: uncheckedSections(root, unchecked),
       server,
       ...starts,
       // A value that breaks several rules is reported once.
