@@ -38,6 +38,7 @@ export function noLeaderError(response: ControllerResponse): ApiError | null {
     case 'http-response':
     case 'controllers':
     case 'members':
+    case 'episodes':
     case 'init-done':
     case 'init-refused':
       return null;

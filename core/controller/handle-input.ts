@@ -196,6 +196,9 @@ function onRequest(
     case 'list-controllers':
       out.respond(id, { kind: 'controllers', tag: body.tag, controllers: listControllers(state) });
       return state;
+    case 'list-episodes':
+      out.respond(id, { kind: 'episodes', tag: body.tag, episodes: state.leaderless.history });
+      return state;
     case 'list-members':
       out.respond(id, { kind: 'members', tag: body.tag, members: listMembers(state) });
       return state;

@@ -5,7 +5,14 @@ export type { ClientRequest } from './client-request.ts';
 export { handleHttpRequest, healthJson } from './health/health.ts';
 export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';
-export { goDuration, briefLeadersLine, leaderlessLine, logLineText, printLogLine } from './log/log-line.ts';
+export {
+  goDuration,
+  briefLeadersLine,
+  leaderlessLine,
+  logLineText,
+  printLogLine,
+  timestamp,
+} from './log/log-line.ts';
 export type { LogLine } from './log/log-line.ts';
 export { knownConfiguration } from './known-configuration.ts';
 export { listControllers } from './list-controllers.ts';

@@ -26,6 +26,7 @@ export type ControllerRequest =
   | ConnectRequest
   | HttpRequest
   | ListRequest
+  | EpisodesRequest
   | MembersRequest
   | MembershipRequest
   | ApiOutage;
@@ -50,6 +51,7 @@ export type ControllerResponse =
   | ConnectResponse
   | HttpResponse
   | ListResponse
+  | EpisodesResponse
   | MembersResponse
   | MembershipResponse;
 
@@ -64,6 +66,19 @@ interface ListResponse {
   readonly kind: 'controllers';
   readonly tag: number;
   readonly controllers: readonly ListedController[];
+}
+
+/** The request for the periods without a leader that a controller remembers since its start (requirement S4.5). */
+interface EpisodesRequest {
+  readonly kind: 'list-episodes';
+  readonly tag: number;
+}
+
+/** The ended periods without a leader, oldest first. */
+interface EpisodesResponse {
+  readonly kind: 'episodes';
+  readonly tag: number;
+  readonly episodes: readonly LeaderlessEpisode[];
 }
 
 /**

@@ -66,6 +66,15 @@ describe('ctl', () => {
     expect(data.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual(['ctrl2']);
   });
 
+  it('lists the periods without a leader that the log has ended', async () => {
+    const logged = () =>
+      lines.flatMap((line) => /duration=\[(\S+)\].*leaderless episode ended/.exec(line)?.[1] ?? []);
+    await expect
+      .poll(async () => (await ctl('ctrl2.yml', 'leaderless'), sandbox.stdout), { timeout: 20_000 })
+      .toMatch(/Start +Duration +Level\n +20\S+Z +\S+ +none/);
+    expect(logged()).toContain(/Z +(\S+)/.exec(sandbox.stdout)?.[1]);
+  });
+
   it.each([
     [['add', 'nowhere'], "UNREACHABLE: no controller of this trust domain responded at 'nowhere'"],
     [['add'], 'ctl add takes an address'],

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { requestLocalController, writeNewFile } from '../../../extensions/live/index.ts';
-import { withActualCommand } from '../../../reports/index.ts';
+import { columns, withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
 import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import type { CommandHost } from '../../../cli/command-host.ts';
@@ -18,6 +18,7 @@ import { recoverCluster } from './recover-cluster.ts';
 /** The requests that an operator can make with `ctl`. */
 export type OperatorCommand =
   | 'list'
+  | 'leaderless'
   | 'init'
   | 'add'
   | 'remove'
@@ -47,6 +48,7 @@ export interface CtlRequest extends Request {
 /** The argument that each request takes: none, a controller's address or id, or a file. */
 const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or none' | 'file'>> = {
   list: 'none',
+  leaderless: 'none',
   init: 'none',
   add: 'address',
   remove: 'id',
@@ -90,8 +92,26 @@ export async function sendControllerRequest(
   if (backup !== null) return keepBackup(backup, response.data as Buffer, show, host);
   if (show.json) show.document({ schema: 1, data: response.data });
   else if (request.verb === 'list') show.lines(memberTable(response.data as readonly ShownMember[], show));
+  else if (request.verb === 'leaderless')
+    show.lines(episodeTable(response.data as readonly ShownEpisode[], show));
   else if (!show.quiet) show.lines([doneLine(request, response.data as { readonly unchanged?: boolean })]);
   return EXIT.passed;
+}
+
+/** An ended period without a leader, as `GET /leaderless` lists it. */
+interface ShownEpisode {
+  readonly start: string;
+  readonly duration: string;
+  readonly level: string;
+}
+
+function episodeTable(episodes: readonly ShownEpisode[], { paint }: Printer): readonly string[] {
+  if (episodes.length === 0) return ['No period without a leader has ended since this controller started.'];
+  return columns(
+    ['Start', 'Duration', 'Level'].map((title) => ({ title, align: 'left' })),
+    episodes.map(({ start, duration, level }) => [start, duration, level]),
+    paint.bold,
+  );
 }
 
 async function keepBackup(
@@ -120,6 +140,8 @@ function httpRequestOf(
   switch (verb) {
     case 'list':
       return { method: 'GET', path: '/members' };
+    case 'leaderless':
+      return { method: 'GET', path: '/leaderless' };
     case 'backup':
       return { method: 'GET', path: '/backup' };
     case 'init':

@@ -108,3 +108,22 @@ it.each([
     });
   },
 );
+
+it('a controller lists the period in which it was cut off from its leader', () =>
+  simulate(1, async (world) => {
+    const { follower } = await found(world);
+    const episodes = async () =>
+      ((await world.call(follower, 'get', '/leaderless')) as { data: object[] }).data;
+    const { length: before } = await episodes();
+    await world.isolate(follower);
+    await world.sleep('80s');
+    await world.heal();
+    await world.sleep('40s');
+    expect((await episodes()).slice(before)).toEqual([
+      {
+        start: expect.stringMatching(/^2026-01-01T12:00:2\dZ$/) as string,
+        duration: expect.stringMatching(/^1m\d+\.\d+s$/) as string,
+        level: 'warning',
+      },
+    ]);
+  }));

@@ -20,6 +20,7 @@ const ROUTES = {
   client: [
     'GET /controllers',
     'GET /members',
+    'GET /leaderless',
     'GET /metrics',
     'POST /sessions',
     'GET /store/7',

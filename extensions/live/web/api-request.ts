@@ -13,10 +13,11 @@ export function requestFor(method: string, target: string, body: string): Contro
   const route = `${method} ${pathname}`;
   if (route === 'GET /controllers') return { kind: 'list-controllers', tag: 0 };
   if (route === 'GET /members') return { kind: 'list-members', tag: 0 };
+  if (route === 'GET /leaderless') return { kind: 'list-episodes', tag: 0 };
   if (route === 'POST /sessions') return { kind: 'open-session', tag: 0 };
   const [, digits = ''] = /^\/store\/(\d{1,4})$/.exec(pathname) ?? [];
   if (digits === '') {
-    return /^\/(controllers|members|sessions|leader|init|metrics|backup)(\/|$)/.test(pathname)
+    return /^\/(controllers|members|sessions|leader|leaderless|init|metrics|backup)(\/|$)/.test(pathname)
       ? { status: 405, code: 'METHOD_NOT_ALLOWED', message: `${pathname} does not take ${method}` }
       : { status: 404, code: 'NOT_FOUND', message: `keys are /store/0 to /store/${LARGEST_KEY}` };
   }

@@ -1,6 +1,13 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { apiErrorJson, healthJson, memberListJson, noLeaderError } from '../../../core/controller/index.ts';
+import {
+  apiErrorJson,
+  healthJson,
+  memberListJson,
+  noLeaderError,
+  goDuration,
+  timestamp,
+} from '../../../core/controller/index.ts';
 import type { ControllerRequest, ControllerResponse } from '../../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import { isOperator } from '../identity/peer-identity.ts';
@@ -182,6 +189,14 @@ function toWebResponse(
       const listed = JSON.parse(memberListJson(heardLeader(members), nameOf)) as readonly object[];
       return okResponse(members.map(({ id }, at) => ({ ...listed[at], release: releaseOf(id) })));
     }
+    case 'episodes':
+      return okResponse(
+        response.episodes.map(({ since, length, level }) => ({
+          start: timestamp(epoch() + since),
+          duration: goDuration(length),
+          level,
+        })),
+      );
     case 'session':
       return okResponse({ session: response.session, cluster: response.cluster });
     case 'result':

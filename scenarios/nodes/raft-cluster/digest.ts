@@ -43,6 +43,8 @@ export const payloadKinds = [
   'connect',
   'connected',
   'api-outage',
+  'list-episodes',
+  'episodes',
   'connection-refused',
   'forward',
   'forward-response',
@@ -151,6 +153,9 @@ export function digestOf(payload: Payload): number {
       for (const listed of payload.controllers) digest = mix(digest, listed.id * 2 + (listed.online ? 1 : 0));
       return digest;
     }
+    case 'list-episodes':
+    case 'episodes':
+      return mixValue(40, payload);
     case 'list-members':
       return mix(32, payload.tag);
     case 'members':

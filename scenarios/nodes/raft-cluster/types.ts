@@ -195,6 +195,7 @@ export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replic
     case 'http':
     case 'list-controllers':
     case 'list-members':
+    case 'list-episodes':
     case 'operation':
     case 'lie':
     case 'api-outage':
@@ -245,6 +246,7 @@ export function asRaftResponse(
     case 'http-response':
     case 'controllers':
     case 'members':
+    case 'episodes':
     case 'balancer-refusal':
     case 'connection-refused':
       return undefined;

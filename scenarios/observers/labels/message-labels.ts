@@ -117,6 +117,10 @@ export class MessageFormatter {
         return 'list members';
       case 'members':
         return `list of ${payload.members.length} members`;
+      case 'list-episodes':
+        return 'list leaderless episodes';
+      case 'episodes':
+        return `list of ${payload.episodes.length} leaderless episodes`;
       case 'balancer-refusal':
         return payload.reason === 'CLOSED' ? 'connection closed' : 'no server is up';
       case 'api-outage':

@@ -8,6 +8,7 @@ import { declared } from '../declaration.ts';
 import { followEpisodes } from '../documented/leaderless-episodes.ts';
 import type { Episode } from '../documented/leaderless-episodes.ts';
 import type { Observation } from '../documented/observation.ts';
+import { episodesOf } from '../observer/inspection.ts';
 
 /** The property that {@link checkEpisodeHistory} checks. */
 export const EPISODE_HISTORY = declared(
@@ -20,14 +21,14 @@ export const EPISODE_HISTORY = declared(
     {
       id: 'episode-history',
       sentence:
-        'Every ended episode is reported and recorded exactly once, with its start, its duration and the level that it reached.',
+        'Every ended episode is logged and listed exactly once, with its start, its duration and the level that it reached.',
       requirements: ['S4.5'],
       kind: 'always',
     },
   ],
 );
 
-/** Compares the ended episodes that a controller logs and keeps with those that its responses have shown. */
+/** Compares the ended episodes that a controller logs and lists with those that its responses have shown. */
 export function checkEpisodeHistory(
   world: Observation,
   view: View,
@@ -61,9 +62,10 @@ export function checkEpisodeHistory(
 
   function checkHistory(node: number): void {
     const state = asController(view.state(node));
-    const history = state?.leaderless.history ?? [];
+    const request = (): readonly LeaderlessEpisode[] => episodesOf(state, world.clock(node));
+    const history = view.inspect?.(request) ?? request();
     const due = (logged.get(node) ?? []).slice(-limitOf('leaderlessEpisodes', state?.fixed.settings ?? {}));
-    compare(node, 'has a wrong history of leaderless episodes', due, history);
+    compare(node, 'lists other leaderless episodes than it has logged', due, history);
   }
 
   /** The episode that a lasting leader has ended, by node, until the controller has logged it. */

@@ -1,4 +1,4 @@
-import type { ListedMember } from '../../../core/controller/index.ts';
+import type { LeaderlessEpisode, ListedMember } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { FOREIGN } from '../../nodes/raft-cluster/outsiders.ts';
 import { asController, diskOf } from '../../nodes/raft-cluster/types.ts';
@@ -10,6 +10,7 @@ import { isInitialised } from '../tracking/disk-state.ts';
 
 const LIST = { kind: 'list-controllers', tag: 0 } as const;
 const MEMBERS = { kind: 'list-members', tag: 0 } as const;
+const EPISODES = { kind: 'list-episodes', tag: 0 } as const;
 const LEADER_ENDPOINT = {
   kind: 'http',
   tag: 0,
@@ -42,6 +43,16 @@ export function membersOf(state: ClusterTypes['State'] | undefined, now: Micros)
   const running = asController(state);
   const response = running && responseOf(running, MEMBERS, now);
   return response?.kind === 'members' ? response.members : [];
+}
+
+/** Returns the leaderless episodes that a controller lists at this local time. */
+export function episodesOf(
+  state: ClusterTypes['State'] | undefined,
+  now: Micros,
+): readonly LeaderlessEpisode[] {
+  const running = asController(state);
+  const response = running && responseOf(running, EPISODES, now);
+  return response?.kind === 'episodes' ? response.episodes : [];
 }
 
 /** Returns whether the status or the body of a controller's leader endpoint claims leadership at this local time. */

@@ -163,6 +163,8 @@ export class Durability {
       case 'controllers':
       case 'list-members':
       case 'members':
+      case 'list-episodes':
+      case 'episodes':
       case 'lie':
       case 'api-outage':
       case 'open-session':
