@@ -19,16 +19,11 @@ describe("the gate for the documented properties, with a user's configuration", 
     expect(exercised['warns-when-leaderless']).toBeGreaterThan(0);
   });
 
-  it('says which limit the settings rule out, and checks the others', () => {
-    const log = vi.spyOn(console, 'log').mockReturnValue();
+  it('checks status convergence with any timeout', () => {
     const config = configOf(
       'raft: { warnWhenLeaderlessFor: 10s }\ncontroller: { heartbeat: { base_timeout: 10s } }',
     );
-    const { exercised } = gate(documentedProperties({ config }));
-    expect(log.mock.calls.join().replaceAll(/\s+/g, ' ')).toContain(
-      'converges-in-3s is not checked: its limit does not apply with base_timeout 10 s',
-    );
-    expect(exercised['join-rejects-initialised']).toBeGreaterThan(0);
+    expect(gate(documentedProperties({ config })).exercised['converges-in-3s']).toBeGreaterThan(0);
   });
 
   it('refuses an invalid file', () => {

@@ -93,6 +93,7 @@ export type {
   WorldProfile,
 } from './world/spec/system.ts';
 export type {
+  DerivedBound,
   PropertyResult,
   RunResult,
   RunSpec,
@@ -101,7 +102,13 @@ export type {
   WorldCounts,
 } from './world/spec/run-spec.ts';
 export { defineExcuse, sumOfExcused } from './checks/property/excuse.ts';
-export type { Excuse, ExcusedChecks } from './checks/property/excuse.ts';
+export type {
+  Excuse,
+  ExcusedChecks,
+  Exemption,
+  ExemptionStart,
+  OpenExemption,
+} from './checks/property/excuse.ts';
 export { SEARCH_LIMIT } from './checks/invariants/search-limit.ts';
 export type { RunningStep } from './world/world.ts';
 export type { Violation } from './checks/property/violation.ts';

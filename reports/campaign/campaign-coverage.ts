@@ -1,5 +1,5 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
-import type { ExcusedChecks, PropertyKind, PropertyResult } from '../../sim/index.ts';
+import type { DerivedBound, ExcusedChecks, PropertyKind, PropertyResult } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
 import type { UndecidedCheck } from '../verdict/verdict.ts';
 
@@ -68,6 +68,8 @@ export interface CampaignProperty {
   readonly excused?: readonly ExcusedChecks[];
   /** By cause: the first seed with such an exempt check. */
   readonly firstExempt?: Readonly<Record<string, Seed>>;
+  /** The highest bound that has applied in place of the property's own, and the first run that had it. */
+  readonly derivedBound?: DerivedBound & { readonly seed?: Seed; readonly runs: number };
   /** The settings that rule out what the property promises, if no run has exercised it. */
   readonly exemption?: string;
   /** Whether the scenario requires a campaign to exercise the property. */

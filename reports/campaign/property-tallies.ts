@@ -6,7 +6,14 @@ import type { CampaignProperty } from './campaign-coverage.ts';
 /** The counts of one property over the runs so far. */
 export interface PropertyTally extends Pick<
   CampaignProperty,
-  'exercised' | 'runs' | 'undecidedRuns' | 'firstUndecided' | 'excused' | 'firstExempt' | 'exemption'
+  | 'exercised'
+  | 'runs'
+  | 'undecidedRuns'
+  | 'firstUndecided'
+  | 'excused'
+  | 'firstExempt'
+  | 'exemption'
+  | 'derivedBound'
 > {
   readonly violated: boolean;
   /** Set if some run has reached the property without exercising it. */
@@ -50,6 +57,7 @@ export class PropertyTallies {
       excused,
       exemption,
       couldNotFail,
+      derivedBound,
     } of results)
       this.merge(id, {
         exercised,
@@ -65,7 +73,10 @@ export class PropertyTallies {
             ...(remedy !== undefined && { remedy }),
           },
         }),
-        ...(excused && { excused }),
+        ...(excused && { excused: excused.map((each) => withSeed(each, seed)) }),
+        ...(derivedBound && {
+          derivedBound: { ...derivedBound, ...(seed !== undefined && { seed }), runs: 1 },
+        }),
         ...(excused && seed !== undefined && { firstExempt: seedsOfExemptions(excused, seed) }),
         ...(exemption !== undefined && { exemption }),
       });
@@ -116,6 +127,7 @@ export class PropertyTallies {
       ? { ...more.firstExempt, ...before.firstExempt }
       : before.firstExempt;
     const exemption = before.exemption ?? more.exemption;
+    const derivedBound = higherBound(before.derivedBound, more.derivedBound);
     const couldNotFail = before.couldNotFail ?? more.couldNotFail;
     this.byId.set(id, {
       exercised: before.exercised + more.exercised,
@@ -127,9 +139,24 @@ export class PropertyTallies {
       ...(firstUndecided && { firstUndecided }),
       ...(excused && { excused }),
       ...(firstExempt && { firstExempt }),
+      ...(derivedBound && { derivedBound }),
       ...(exemption !== undefined && { exemption }),
     });
   }
+}
+
+function withSeed(excused: ExcusedChecks, seed: Seed | undefined): ExcusedChecks {
+  return excused.longestMs === undefined || seed === undefined
+    ? excused
+    : { ...excused, seedOfLongest: seed };
+}
+
+function higherBound(
+  a: PropertyTally['derivedBound'],
+  b: PropertyTally['derivedBound'],
+): PropertyTally['derivedBound'] {
+  if (a === undefined || b === undefined) return a ?? b;
+  return { ...(b.bound > a.bound ? b : a), runs: a.runs + b.runs };
 }
 
 function seedsOfExemptions(excused: readonly ExcusedChecks[], seed: Seed): Record<string, Seed> {

@@ -1,10 +1,19 @@
 import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
-import type { ExcusedChecks, Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
+import type {
+  DerivedBound,
+  ExcusedChecks,
+  Measure,
+  PropertyInfo,
+  PropertyResult,
+  Violation,
+} from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/checks/invariants/always.ts';
-import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
+import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { Seed } from '../seed.ts';
 import {
-  formatExcess,
+  formatDerivedBound,
+  formatExempt,
   formatExemption,
   formatFigure,
   formatLimits,
@@ -45,7 +54,10 @@ export interface CheckedResults {
   readonly results: readonly (Pick<
     PropertyResult,
     'id' | 'kind' | 'status' | 'exercised' | 'exemption' | 'undecided' | 'excused'
-  > & { readonly undecidedRuns?: number })[];
+  > & {
+    readonly undecidedRuns?: number;
+    readonly derivedBound?: DerivedBound & Partial<CampaignProperty['derivedBound']>;
+  })[];
   readonly measures: Readonly<Record<string, Measure>>;
   /** For a campaign, by measure: the first run that had its maximum. */
   readonly seedsOfMax?: Readonly<Record<string, Seed>>;
@@ -117,10 +129,10 @@ function exemptChecksOf(result: Result | undefined): readonly ExcusedChecks[] {
   return sumOfExcused(result?.excused ?? []).filter(({ effect }) => effect === 'exempt');
 }
 
-/** Takes the tick from a row if one of its properties is undecided, and counts the exempt checks beside its figure. */
-function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedResults): ChecklistRow {
+/** Takes the tick from a row if one of its properties is undecided, and adds its derived bound and its exempt checks to its figure. */
+function withExcuses(row: ChecklistRow, { infos, results }: CheckedResults): ChecklistRow {
   if (row.status === 'violated') return row;
-  const { headline } = infos.find(({ id }) => id === row.property) ?? {};
+  const { headline, bounds } = infos.find(({ id }) => id === row.property) ?? {};
   const related = infos.filter(
     (info) => headline?.kind === 'main' && info.headline?.title === headline.title,
   );
@@ -128,13 +140,11 @@ function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedRes
   const members = results.filter((result) => result === own || related.some(({ id }) => id === result.id));
   const open = members.filter(isUndecided);
   const runs = Math.max(0, ...open.map(({ undecidedRuns = 0 }) => undecidedRuns));
-  const exempt = exemptChecksOf(own)
-    .map(({ checks, cause }) => `${count(checks)} exempt ${cause}`)
-    .join('; ');
   const parts = [
     ...(open.length === 0 ? [] : [runs === 0 ? 'undecided' : `undecided in ${formatCount(runs, 'run')}`]),
     row.figure,
-    exempt === '' ? '' : `${exempt}${formatExcess(measures, headline?.measureIfExempt, row.limit)}`,
+    own?.derivedBound === undefined ? '' : formatDerivedBound(own.derivedBound, row.measure, bounds),
+    ...exemptChecksOf(own).map(formatExempt),
   ];
   const figure = parts.filter((part) => part !== '').join('; ');
   return { ...row, figure, status: open.length > 0 ? 'undecided' : row.status };
@@ -198,7 +208,7 @@ function headlineRows({
     .sort((a, b) => a.position - b.position)
     .map(({ title, position, figure = DEFAULT_FIGURE, measure, result, bounds, ...role }): ChecklistRow => {
       const { measureIfExempt = measure, situation = '', info } = role;
-      const limit = measure === undefined ? undefined : bounds?.[measure];
+      const limit = measure === undefined ? undefined : (result.derivedBound?.bound ?? bounds?.[measure]);
       const row = {
         title: title === info.id ? titleOf(info) : title,
         property: result.id,

@@ -1,7 +1,7 @@
 import { isShare, limitsOf, parseFigure, statisticOf } from '../../sim/index.ts';
-import type { Measure, PropertyInfo, Summary } from '../../sim/index.ts';
+import type { DerivedBound, ExcusedChecks, Measure, PropertyInfo, Summary } from '../../sim/index.ts';
 import { formatStatistic, measureFormatOf } from '../../sim/format/text/measure-name.ts';
-import { count } from '../../sim/format/text/number-format.ts';
+import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
 import { seedText } from '../seed.ts';
 import type { Seed } from '../seed.ts';
 import { joinRange } from '../text/range.ts';
@@ -72,10 +72,23 @@ export function formatExemption(
   return `${max === NO_VALUE ? 'nothing measured' : `up to ${max} measured`}; ${exemption}`;
 }
 
-/** Says how far exempt checks have exceeded a limit, as ` (up to 4.6 s)`, or returns nothing if the measure has not. */
-export function formatExcess(measures: FigureValues['measures'], shown = '', limit = Infinity): string {
-  const max = statisticOf(measures[shown], 'max') ?? 0;
-  return max > limit ? ` (up to ${summaryText(shown, 'max', measures)})` : '';
+/** Counts the exempt checks of one cause: `2 exempt behind a link that stayed slow (for up to 1.2 s)`. */
+export function formatExempt({ checks, cause, longestMs }: ExcusedChecks): string {
+  const length =
+    longestMs === undefined ? '' : ` (for ${checks === 1 ? '' : 'up to '}${duration(longestMs)})`;
+  return `${count(checks)} exempt ${cause}${length}`;
+}
+
+/** Says that the settings cannot meet a property's own bound on a measure, and why. */
+export function formatDerivedBound(
+  { reason, seed, runs = 1 }: DerivedBound & { readonly seed?: Seed; readonly runs?: number },
+  measure = '',
+  bounds: PropertyInfo['bounds'] = {},
+): string {
+  const own = bounds[measure];
+  const documented = `the documented ${own === undefined ? 'limit' : measureFormatOf(measure).format(own)}`;
+  if (seed === undefined) return `these settings cannot meet ${documented}: ${reason}`;
+  return `the settings of ${formatCount(runs, 'run')} cannot meet ${documented}: in seed ${seedText(seed)}, ${reason}`;
 }
 
 /** Formats the statistics that an objective limits: `max 2.7 s (objective 3 s)`. */

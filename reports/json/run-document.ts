@@ -118,6 +118,8 @@ export interface PropertyDocument {
   readonly undecided?: string;
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: NonNullable<PropertyResult['excused']>;
+  /** Each exemption that has lasted for some time. Absent if there were none. */
+  readonly exemptions?: NonNullable<PropertyResult['exemptions']>;
 }
 
 /** A summary of a violation in JSON output. The report and the trace have the details. */
@@ -162,17 +164,20 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     hash: result.hash,
     nodes: report.nodes,
     checklist: runChecklist({ result, properties: applicable }).rows,
-    properties: result.properties.map(({ id, requirements, kind, status, exercised, undecided, excused }) => {
-      return {
-        id,
-        requirements,
-        kind,
-        status,
-        exercised,
-        ...(undecided !== undefined && { undecided }),
-        ...(excused && { excused }),
-      };
-    }),
+    properties: result.properties.map(
+      ({ id, requirements, kind, status, exercised, undecided, excused, exemptions }) => {
+        return {
+          id,
+          requirements,
+          kind,
+          status,
+          exercised,
+          ...(undecided !== undefined && { undecided }),
+          ...(excused && { excused }),
+          ...(exemptions && { exemptions }),
+        };
+      },
+    ),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),
     ...acceptedField(acceptedOf(result, report.seed)),

@@ -39,6 +39,8 @@ export interface PageRun {
   readonly clients?: readonly string[];
   /** The run's warnings, regardless of its verdict, each with an optional hint. */
   readonly findings?: readonly Pick<Finding, 'text' | 'reason' | 'remedy' | 'atMicros'>[];
+  /** The run's exemptions, each with the time at which it began. */
+  readonly exemptions?: PageRun['findings'];
   /** What the run's measures mean, by their names. Similar names can stand for different times. */
   readonly measureDescriptions?: Readonly<Record<string, string>>;
   /** The command that repeats the run. `replay` is the command that replays its trace. */

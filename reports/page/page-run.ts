@@ -16,6 +16,7 @@ import { responseLines } from '../terminal/response-lines.ts';
 import { formatSize } from '../terminal/run-tables.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { formatBrokenRule, replayOf } from '../terminal/failure-summary.ts';
+import { exemptionsOf, formatExemptionEvent } from '../text/exemption-texts.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { cluesOf } from './page-evidence.ts';
@@ -91,6 +92,10 @@ export function pageRunOf(
     ...formatUnexercised(verdict, report.properties).map((text) => ({ text })),
     ...withoutClaimed([...summary, ...mostUsefulFirst(others)], verdict),
   ];
+  const exemptions = exemptionsOf(result.properties).map((each) => ({
+    text: formatExemptionEvent(each),
+    atMicros: Math.round(each.atMs * 1000),
+  }));
   return {
     role,
     scenario: scenarioTitle(report),
@@ -116,6 +121,7 @@ export function pageRunOf(
         ...(atMicros !== undefined && { atMicros }),
       })),
     }),
+    ...(exemptions.length > 0 && { exemptions }),
     measureDescriptions: Object.fromEntries(
       report.properties
         .flatMap(({ measureDescriptions = {} }) => Object.entries(measureDescriptions))

@@ -8,6 +8,7 @@ import { attentionLine, attentionReport } from './attention-report.ts';
 import { clientLines, clientTable } from './client-lines.ts';
 import { columns, facts, wrapAtCommas } from './columns.ts';
 import type { Cell, Column } from './columns.ts';
+import { exemptionList } from './exemption-lines.ts';
 import { measureTable } from './measure-table.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Paint } from './paint.ts';
@@ -41,11 +42,11 @@ export function passedLine(report: RunReport, paint: Paint): string {
   const label = outcomeLabel(runVerdict(report).outcome, paint);
   const lineWith = (withSpares: boolean): string =>
     `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${formatSize(report, withSpares)}, ${length}`;
-  // The spares are not worth a second line.
+  // Naming the spares is not worth a second line.
   return lineWith(wrapAtCommas(lineWith(true)).length === 1);
 }
 
-/** Counts the nodes of a run, such as `3 controllers, 1 spare, 2 clients`. */
+/** Counts the nodes of a run, such as `3 controllers, 1 spare, 2 clients`, or else `4 controllers, 2 clients`. */
 export function formatSize(
   report: Pick<RunReport, 'nodes' | 'clientNodes' | 'nodeNoun' | 'clients' | 'initialMembers'>,
   withSpares = true,
@@ -53,7 +54,7 @@ export function formatSize(
   const { nodes, clientNodes = 0, nodeNoun = 'node', clients, initialMembers = nodes - clientNodes } = report;
   const spares = nodes - clientNodes - initialMembers;
   return [
-    formatCount(initialMembers, nodeNoun),
+    formatCount(withSpares ? initialMembers : initialMembers + spares, nodeNoun),
     ...(withSpares && spares > 0 ? [formatCount(spares, 'spare')] : []),
     formatCount(clients + clientNodes, 'client'),
   ].join(', ');
@@ -70,6 +71,7 @@ export function runTables(report: RunReport, paint: Paint): string[] {
     '',
     paint.bold('What happened'),
     ...whatHappened(report, paint),
+    ...exemptionList(result.properties, paint),
     ...requestTable(evidenceOf(report), paint),
     ...allClientLines(report, paint),
     ...clientTable(report.service, paint),

@@ -74,7 +74,28 @@ const property = z.strictObject({
   status,
   exercised: count,
   excused: z
-    .array(z.strictObject({ effect: z.enum(['exempt', 'undecided']), cause: z.string(), checks: count }))
+    .array(
+      z.strictObject({
+        effect: z.enum(['exempt', 'undecided']),
+        cause: z.string(),
+        checks: count,
+        longestMs: z.number().min(0).optional(),
+        seedOfLongest: z.union([z.number(), z.string()]).optional(),
+      }),
+    )
+    .optional(),
+  exemptions: z
+    .array(
+      z.strictObject({
+        cause: z.string(),
+        nodes: z.array(z.string()).min(1),
+        seen: z.string(),
+        atMs: z.number().min(0),
+        durationMs: z.number().min(0),
+        obligation: z.string(),
+        deadlineMs: z.number().optional(),
+      }),
+    )
     .optional(),
 });
 

@@ -5,7 +5,6 @@ import {
 } from '../../scenarios/system/default-scenario.ts';
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster, { builtInCluster } from '../../scenarios/index.ts';
-import { RELEASE_FILES } from '../../scenarios/nodes/releases/entry-point.ts';
 import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/runs/search/raft-systems.ts';
 import { releaseOf, upgradedScenario } from '../../scenarios/system/upgrades.ts';
 import { BUILT_IN_PROBES } from '../coverage/built-in-probes.ts';
@@ -40,7 +39,6 @@ export const DEFAULT_SYSTEM = {
   obstacleToDefault,
   /** For `--upgrade-from`: the system with an earlier commit's controllers, and a scenario that starts with them. */
   withRelease: builtInCluster,
-  releaseFiles: RELEASE_FILES,
   releaseOf,
   upgraded: upgradedScenario,
   /** The parts of the built-in system that are small enough for the model checker (`explore`), by name. */

@@ -22,9 +22,9 @@ describe.skipIf(!hasLastRelease)('--upgrade-from for the built-in cluster', () =
     expect(sandbox.stdout).toMatch(/^PASSED/m);
   });
 
-  it('controllers of 0.4.0 are exempt from the rules that they do not keep', async () => {
-    expect(await lockstep('--upgrade-from', RELEASE_0_4, '--seeds', '1..4')).toBe(0);
-    expect(sandbox.stdout).toMatch(/^PASSED[^]*exempt on or under a controller of 0\.4\.0/m);
+  it('refuses a commit before 0.5.0', async () => {
+    expect(await lockstep('--upgrade-from', RELEASE_0_4)).toBe(2);
+    expect(sandbox.stderr).toContain('Name 0.5.0 or a later commit.');
   });
 
   it('a trace remembers the commit', async () => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,7 +13,8 @@ import { upgradeError } from '../upgrade/repository.ts';
 import { DEFAULT_SYSTEM } from './default-system.ts';
 import type { ClusterRelease } from './default-system.ts';
 
-const { nodes: NODES, entryPoint: ENTRY_POINT, releasedFields, adapterWith } = DEFAULT_SYSTEM.releaseFiles;
+/** The module that exports a commit's `ClusterRelease`, as a path from its root. */
+const ENTRY_POINT = 'scenarios/nodes/releases/release.ts';
 
 /**
  * Returns the built-in system, with the controllers of an earlier commit of this checkout beside the current ones.
@@ -22,19 +23,16 @@ const { nodes: NODES, entryPoint: ENTRY_POINT, releasedFields, adapterWith } = D
  */
 export async function loadEarlierCluster(from: UpgradeFrom): Promise<LoadedSystem> {
   const root = fileURLToPath(PACKAGE_ROOT);
-  if (!existsSync(join(root, NODES)))
+  if (!existsSync(join(root, ENTRY_POINT)))
     throw upgradeError('the built-in cluster can be upgraded only in a checkout of Lockstep', [
       'For your own programs, name their system with --system.',
     ]);
   const source = await Release.of(from, root);
   const core = await source.files(join(root, 'core'));
-  if (core === null || (await source.files(join(root, NODES))) === null)
-    throw upgradeError(`${from.ref} has no ${NODES}`, ['Name 0.4.0 or a later commit.']);
+  if (core === null || (await source.files(join(root, ENTRY_POINT))) === null)
+    throw upgradeError(`${from.ref} has no ${ENTRY_POINT}`, ['Name 0.5.0 or a later commit.']);
   const copy = dirname(core);
-  const contents = existsSync(join(copy, ENTRY_POINT))
-    ? `export * from './${ENTRY_POINT}';`
-    : adapterWith(readFileSync(join(root, releasedFields), 'utf8'));
-  const { release, places } = await evaluate(contents, copy, root).catch((error: unknown) => {
+  const { release, places } = await evaluate(copy, root).catch((error: unknown) => {
     throw upgradeError(`the code of ${from.ref} cannot be loaded: ${messageOf(error)}`);
   });
   const { id } = source.commit;
@@ -48,14 +46,13 @@ export async function loadEarlierCluster(from: UpgradeFrom): Promise<LoadedSyste
 
 /** Bundles and evaluates a module in the copy of a commit. Its packages are those of this checkout. */
 async function evaluate(
-  contents: string,
   copy: string,
   root: string,
 ): Promise<{ readonly release: ClusterRelease; readonly places: ModuleSourceMap }> {
   const { build } = await import('esbuild');
   const file = join(copy, 'release.js');
   const { outputFiles } = await build({
-    stdin: { contents, resolveDir: copy },
+    entryPoints: [join(copy, ENTRY_POINT)],
     outfile: file,
     write: false,
     bundle: true,

@@ -20,19 +20,13 @@ it('a single run that does not exercise a required property is incomplete, and s
 });
 
 it.each([
-  ['20s', true],
-  ['2s', false],
-])(
-  'a required property that a base_timeout of %s rules out is reported first: %s',
-  async (timeout, isNoted) => {
-    write(
-      'brief.yaml',
-      `${BRIEF.replace('nodes: 3', `nodes: 3, config: { controller: { heartbeat: { base_timeout: ${timeout} } } }`)}exercise: [converges-in-3s]`,
-    );
-    expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
-    expect(sandbox.stdout.includes('converges-in-3s is required, but does not apply with')).toBe(isNoted);
-  },
-);
+  ['10%', true],
+  ['1%', false],
+])('a required property that a loss of %s rules out is reported first: %s', async (loss, isNoted) => {
+  write('brief.yaml', `${BRIEF}network: { loss: ${loss} }\nexercise: [leader-returns]`);
+  expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
+  expect(sandbox.stdout.includes('leader-returns is required, but does not apply with')).toBe(isNoted);
+});
 
 it('a stated fault of the cluster that has no target is undecided, without a second warning', async () => {
   write('brief.yaml', `${BRIEF}faults: [{ at: 1ms, crash: '@leader' }, { at: 9s, isolate: ctrl1, for: 1s }]`);
@@ -41,11 +35,11 @@ it('a stated fault of the cluster that has no target is undecided, without a sec
   expect(sandbox.stdout).not.toMatch(/at 9s|planned faults/);
 });
 
-it('a documented property that the configuration rules out is undecided', async () => {
-  write('ctrl.yaml', 'controller: { heartbeat: { base_timeout: 20s } }');
-  expect(await run('--config', './ctrl.yaml', '--seed', '1', '--nodes', '3', '--json')).toBe(0);
+it('a documented property that no run with the configuration exercises is undecided', async () => {
+  write('ctrl.yaml', 'raft: { warnWhenLeaderlessFor: 4m }');
+  expect(await run('--config', './ctrl.yaml', '--seed', '1', '--duration', '2m', '--json')).toBe(0);
   expect(JSON.parse(sandbox.stdout)).toHaveProperty('undecided', [
-    expect.stringMatching(/^converges-in-3s, because it does not apply with .*base_timeout/),
+    expect.stringMatching(/warns-when-leaderless, because no run exercised it/),
   ]);
 });
 

@@ -1,7 +1,10 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
 import { durationOfMicros, percentage } from '../../sim/format/text/number-format.ts';
 import type { Micros } from '../../sim/index.ts';
+import { CONTROLLER_DEFAULTS } from '../input/configuration/defaults.ts';
 import type { ClusterContext } from './cluster.ts';
+import { statusLimitsOf } from './documented/status-limits.ts';
+import type { StatusLimits } from './documented/status-limits.ts';
 
 /**
  * The save duration, in microseconds, above which a node does not count as running and liveness is not
@@ -40,6 +43,16 @@ export function longestRoundTrip(context: ClusterContext): Micros {
  */
 export function leaderMissedWithin(options: Pick<RaftOptions, 'heartbeatTimeout'>): Micros {
   return 3 * options.heartbeatTimeout;
+}
+
+/** Returns the limits of status convergence. */
+export function statusLimitsIn({
+  controller,
+  options,
+  profile,
+}: Pick<ClusterContext, 'controller' | 'options' | 'profile'>): StatusLimits {
+  const { heartbeat } = controller ?? CONTROLLER_DEFAULTS;
+  return statusLimitsOf({ ...heartbeat, driftPpm: options.clockDriftPpm, profile });
 }
 
 /** Returns the time after which a leader gives up a leadership transfer. */
@@ -180,13 +193,17 @@ export function leaseAllowsForLoss(context: ClusterContext): boolean {
  * lost, saves are fast, and two heartbeats with their responses and saves fit into a lease with a margin.
  */
 export function leadersAreSteady(context: ClusterContext): boolean {
-  const { network, disk } = context.profile;
-  return (
-    network.loss === 0 &&
-    network.bandwidth === undefined &&
-    disk.latency[1] <= PROMPT_SAVE &&
-    leaseSlack(context) >= 3 * disk.latency[1]
-  );
+  return hasSteadyLinks(context) && leaseSlack(context) >= 3 * context.profile.disk.latency[1];
+}
+
+/** Returns whether no message is lost or queued while there is no fault. */
+export function hasSteadyLinks(context: ClusterContext): boolean {
+  return context.profile.network.loss === 0 && !hasQueues(context);
+}
+
+/** Returns whether a message can wait behind other messages or slow saves while there is no fault. */
+export function hasQueues({ profile: { network, disk } }: ClusterContext): boolean {
+  return network.bandwidth !== undefined || disk.latency[1] > PROMPT_SAVE;
 }
 
 /**

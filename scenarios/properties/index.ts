@@ -64,7 +64,7 @@ function controllerFamilies(
   const statusDetails = perCluster(context, (own) => statuses(own, controller));
   const joinDetails = joins(context, controller);
   return [
-    measuringFor(statusDetails, statusConvergence(context, controller)),
+    measuringFor(statusDetails, statusConvergence(context)),
     leaderlessWarning(context, controller),
     measuringFor(joinDetails, joinValidation(context, controller)),
     statusDetails,

@@ -26,7 +26,7 @@ const ABOUT: Readonly<Record<string, string>> = {
   'one-cluster':
     'These properties check that nodes which know only where to look for each other end up in one cluster, in whatever order they start.',
   'status-convergence':
-    'If a controller can reach a leader with a lease, a member is online for it if that member and the leader can communicate in both directions; otherwise, if the member and the controller can. The status is checked under the documented conditions (delays of at most 200 ms, no loss, the documented settings), and otherwise only measured.',
+    'If a controller can reach a leader with a lease, a member is online for it if that member and the leader can communicate in both directions; otherwise, if the member and the controller can. The [limit](../cluster/exemptions.md) follows from the settings, the links and the disks.',
   recovery: 'These properties must hold after the chaos phase, when everything is healed and restarted.',
   serving:
     'Most bounds hold only for timeouts, links and disks that leave a cluster time to work, with at most 5 % loss, no bandwidth limit, and saves of at most 100 ms; under other conditions, times are measured but not checked. This property is checked for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks. The share of served operations is checked once there are 40 of a kind.',

@@ -207,7 +207,9 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   /** Returns the result of each checked property, in the order of the families. */
   results(): PropertyResult[] {
-    return Array.from(this.tallies.values(), (tally) => tally.result(this.found?.property === tally.info.id));
+    return Array.from(this.tallies.values(), (tally) =>
+      tally.result(this.found?.property === tally.info.id, this.view.now),
+    );
   }
 
   /**
@@ -348,6 +350,15 @@ export class PropertyChecker<T extends ProcessTypes> {
       },
       obligation: (result) => void this.obligations.push(result),
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
+      beginExemption: (property, excuse, { nodes, ...start }) =>
+        this.tallyOf(property).beginExemption(
+          excuse,
+          { nodes: nodes.map((node) => this.view.name(node)), ...start },
+          this.view,
+        ),
+      deriveBound: (property, bound, reason) => {
+        this.tallyOf(property).derivedBound = { bound, reason };
+      },
       undecided: (property, reason) => this.tallyOf(property).leaveUndecided(reason),
       exempt: (property, settings) => {
         const tally = this.tallyOf(property);

@@ -1,7 +1,15 @@
 import { ACCEPTED_FAILURE } from '../checks/property/accepted-failure.ts';
-import type { Excuse } from '../checks/property/excuse.ts';
+import type { Excuse, Exemption, OpenExemption } from '../checks/property/excuse.ts';
 import type { Counter, PropertyInfo } from '../checks/property/property.ts';
-import type { PropertyResult } from './spec/run-spec.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import type { DerivedBound, PropertyResult } from './spec/run-spec.ts';
+
+/** An exemption, with its true times. */
+interface Period extends Pick<Exemption, 'cause' | 'nodes' | 'seen' | 'obligation'> {
+  readonly from: Micros;
+  until?: Micros;
+  deadline?: Micros;
+}
 
 /** What the monitors of one run have reported about a property. */
 export class PropertyTally implements Counter {
@@ -17,9 +25,12 @@ export class PropertyTally implements Counter {
   couldNotFail: string | null = null;
   /** See `Reporter.exempt`. */
   exemption: string | null = null;
+  /** See `Reporter.deriveBound`. */
+  derivedBound: DerivedBound | null = null;
   /** The first check that could not be decided. */
   private open: Pick<PropertyResult, 'undecided' | 'remedy'> | null = null;
   private readonly excused = new Map<Excuse, number>();
+  private readonly periods: Period[] = [];
 
   constructor(info: PropertyInfo) {
     this.info = info;
@@ -39,6 +50,21 @@ export class PropertyTally implements Counter {
       };
   }
 
+  /** See `Reporter.beginExemption`. */
+  beginExemption(
+    excuse: Excuse,
+    start: Pick<Period, 'nodes' | 'seen' | 'obligation'>,
+    clock: { readonly now: Micros },
+  ): OpenExemption {
+    this.excuse(excuse);
+    const period: Period = { cause: excuse.cause, ...start, from: clock.now };
+    this.periods.push(period);
+    return {
+      dueAt: (deadline) => void (period.deadline = deadline),
+      end: () => void (period.until ??= clock.now),
+    };
+  }
+
   /** Counts a kind of failure that is accepted. */
   acceptFailure(): void {
     this.excuse(ACCEPTED_FAILURE);
@@ -51,16 +77,28 @@ export class PropertyTally implements Counter {
     this.open ??= { undecided: reason };
   }
 
-  result(isViolated: boolean): PropertyResult {
+  result(isViolated: boolean, now: Micros): PropertyResult {
     const { id, requirements, kind } = this.info;
-    const { open, exemption } = this;
+    const { open, exemption, derivedBound } = this;
     // A property without any check stays required.
     const couldNotFail = this.exercised > 0 ? this.couldNotFail : null;
     const isEvidence = open === null && couldNotFail === null && !this.hasDiscardedViolation;
     const exercised = isViolated || isEvidence ? this.exercised : 0;
     const status = isViolated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
     const isIdle = status === 'not-exercised';
-    const excused = Array.from(this.excused, ([{ effect, cause }, checks]) => ({ effect, cause, checks }));
+    const exemptions = this.periods.map(({ from, until = now, deadline, ...facts }) => ({
+      ...facts,
+      atMs: from / 1000,
+      durationMs: (until - from) / 1000,
+      ...(deadline !== undefined && { deadlineMs: deadline / 1000 }),
+    }));
+    const longest = new Map<string, number>();
+    for (const { cause, durationMs } of exemptions)
+      longest.set(cause, Math.max(longest.get(cause) ?? 0, durationMs));
+    const excused = Array.from(this.excused, ([{ effect, cause }, checks]) => {
+      const longestMs = longest.get(cause);
+      return { effect, cause, checks, ...(longestMs !== undefined && { longestMs }) };
+    });
     return {
       id,
       requirements,
@@ -73,6 +111,8 @@ export class PropertyTally implements Counter {
       ...(isIdle && open),
       ...(isIdle && exemption !== null && { exemption }),
       ...(excused.length > 0 && { excused }),
+      ...(exemptions.length > 0 && { exemptions }),
+      ...(derivedBound !== null && { derivedBound }),
     };
   }
 }

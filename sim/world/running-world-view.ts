@@ -75,6 +75,10 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
     return this.world.machine(node).savingSince;
   }
 
+  takenUntil(node: NodeIndex): Micros {
+    return this.world.machine(node).takenUntil;
+  }
+
   state(node: NodeIndex): T['State'] | undefined {
     return this.world.machine(node).released;
   }
@@ -116,6 +120,18 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
 
   link(from: NodeIndex, to: NodeIndex): LinkView {
     return this.network.link(from, to).view;
+  }
+
+  linkWorks(a: NodeIndex, b: NodeIndex): boolean {
+    const runs = (node: NodeIndex): boolean => {
+      const { up, diskFull, diskSlow } = this.world.machine(node);
+      return up && !this.isPaused(node) && diskFull === 0 && diskSlow.length === 0;
+    };
+    return (
+      runs(a) &&
+      runs(b) &&
+      (a === b || (this.network.link(a, b).isAsUsual && this.network.link(b, a).isAsUsual))
+    );
   }
 
   heldUpUntil(from: NodeIndex, to: NodeIndex): Micros {

@@ -34,6 +34,9 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
   const limits = new Map(
     properties.flatMap(({ id, bounds }) => (exercised.has(id) ? Object.entries(bounds ?? {}) : [])),
   );
+  // The settings can replace a property's own bound.
+  for (const { measure = '', limit } of summary.checklist.rows)
+    if (limit !== undefined && limits.has(measure)) limits.set(measure, limit);
   const [limited, unlimited, shares]: [string[][], string[][], string[][]] = [[], [], []];
   const responses: string[][] = [];
   for (const [name, measure] of Object.entries(summary.measures)) {

@@ -190,15 +190,29 @@ function FactList({
   );
 }
 
-/** A collapsed list of the run's warnings, each with its hint. */
-function Findings({ run, select }: Linking): JSX.Element | null {
-  const { findings = [] } = run.run;
+/** The collapsed lists of the run's warnings and of its exemptions. */
+function Findings({ run, select }: Linking): JSX.Element {
+  return (
+    <>
+      <TimedList noun="remark" findings={run.run.findings} run={run} select={select} />
+      <TimedList noun="exemption" findings={run.run.exemptions} run={run} select={select} />
+    </>
+  );
+}
+
+/** A collapsed list of sentences, each with a link to its time, and its hint. */
+function TimedList({
+  noun,
+  findings = [],
+  run,
+  select,
+}: Linking & { readonly noun: string; readonly findings: PageRun['findings'] }): JSX.Element | null {
   return findings.length === 0 ? null : (
     <details>
-      <summary>{formatCount(findings.length, 'remark')}</summary>
+      <summary>{formatCount(findings.length, noun)}</summary>
       <ul>
         {findings.map(({ text, reason, remedy: hint, atMicros }) => (
-          <li key={text}>
+          <li key={`${atMicros} ${text}`}>
             {atMicros !== undefined && (
               <>
                 <TimeLink at={atMicros} run={run} select={select} />{' '}

@@ -17,8 +17,6 @@ export interface ClusterRelease {
   list(state: ControllerState): readonly ListedController[];
   /** The paths of the fields that checks read. A position is the same field in all versions, so rows are only appended. */
   readonly fields: readonly string[];
-  /** Whether its controllers keep the three rules of `converges-in-3s`. */
-  readonly convergesStrictly: boolean;
 }
 
 /** Is `Path` if that leads to a field of `T`. */
@@ -83,5 +81,4 @@ export const release: ClusterRelease = {
     field('disk.membership.joining.ticket'),
     field('disk.membership.joining.reservation'),
   ],
-  convergesStrictly: true,
 };

@@ -31,12 +31,11 @@ describe('the bound on status convergence in the report (S1.6)', () => {
     },
   );
 
-  it('is omitted if the heartbeat settings are not the documented ones, and the report says why', () => {
+  it('follows the heartbeat settings', () => {
     const { controller } = generated;
     if (controller === undefined) throw new Error('the scenario has no controllers');
     const heartbeat = { ...controller.heartbeat, baseTimeout: 10_000_000 };
-    const why = 'not the documented settings';
     const other = { ...generated, controller: { ...controller, heartbeat } };
-    expect(boundOf(other, [])).toEqual({ measure: 'statusConvergenceMs', bound: null, why });
+    expect(boundOf(other, held, 'checkedConvergenceMs')?.bound).toBe(10_700);
   });
 });

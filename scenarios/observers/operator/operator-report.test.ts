@@ -39,10 +39,6 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(verdictOf(lines, 'status accuracy')).toBe('MISSED');
     expect(verdictOf(lines, 'failover')).toBe('reported only');
     expect(verdictOf(lines, 'join')).toBeUndefined();
-    const why = 'not the documented settings';
-    const bounds = [{ measure: 'statusConvergenceMs', bound: null, why }];
-    const other = operatorReport({ ...sampleOperator, bounds }, lateMeasures, layout);
-    expect(verdictOf(other, 'status convergence')).toBe(`reported only: ${why}`);
     const late = operatorReport(sampleOperator, lateMeasures, layout);
     expect(verdictOf(late, 'status convergence')).toBe('MISSED');
   });

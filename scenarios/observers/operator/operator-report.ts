@@ -213,18 +213,18 @@ function boundLines(
   { paint, columns }: ReportLayout,
 ): string[] {
   const rows: Cell[][] = [];
-  for (const { measure: name, bound, why } of bounds) {
+  for (const { measure: name, bound } of bounds) {
     const measure = measures[name];
     if (measure === undefined) continue;
     const label = formatMeasure(name);
     if (isShare(measure)) {
       const { n, right, share } = measure;
-      const verdict = verdictCell(bound, bound !== null && share >= bound, why, paint);
+      const verdict = verdictCell(bound, bound !== null && share >= bound, paint);
       const lowerBound = bound === null ? '' : `≥ ${percentage(bound)}`;
       rows.push([label, count(n), '', '', exactPercentage(right, n), lowerBound, verdict]);
     } else {
       const { n, p50, p99, max } = measure;
-      const verdict = verdictCell(bound, bound !== null && max <= bound, why, paint);
+      const verdict = verdictCell(bound, bound !== null && max <= bound, paint);
       const upperBound = bound === null ? '' : `≤ ${duration(bound)}`;
       rows.push([label, count(n), duration(p50), duration(p99), duration(max), upperBound, verdict]);
     }
@@ -233,10 +233,7 @@ function boundLines(
   return ['', `  ${paint.bold('Compared with the guarantees')}`, ...columns(BOUNDS, rows, paint.dim)];
 }
 
-function verdictCell(bound: number | null, holds: boolean, why: string | undefined, paint: Paint): Cell {
-  if (bound === null) {
-    const reason = why === undefined ? '' : `: ${why}`;
-    return { text: `reported only${reason}`, paint: paint.dim };
-  }
+function verdictCell(bound: number | null, holds: boolean, paint: Paint): Cell {
+  if (bound === null) return { text: 'reported only', paint: paint.dim };
   return holds ? { text: 'held', paint: paint.green } : { text: 'MISSED', paint: paint.red };
 }

@@ -113,6 +113,4 @@ export interface MeasureBound {
    * reported.
    */
   readonly bound: number | null;
-  /** The reason why there is no bound, if the measure normally has one. */
-  readonly why?: string;
 }

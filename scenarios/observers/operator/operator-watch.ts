@@ -7,7 +7,7 @@ import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
 import { contextOf } from '../../system/prepare.ts';
-import { hasDocumentedSettings } from '../../properties/observer/documented-conditions.ts';
+import { statusLimitsIn } from '../../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeRecorder } from './episode-recorder.ts';
 import { LastConnected, listMoment, snapshotOf, wrongEntries } from './list-moment.ts';
@@ -15,7 +15,6 @@ import type { ListSnapshot } from './list-moment.ts';
 import { StatusRows } from '../../properties/documented/status-rows.ts';
 import { Observer } from '../../properties/observer/observer.ts';
 import { GRACE } from '../../properties/documented/leaderless-episodes.ts';
-import { CONVERGENCE_BOUND } from '../../properties/documented/status-convergence.ts';
 
 type Warning = Extract<ControllerNote, { readonly kind: 'leaderless' }>;
 
@@ -240,14 +239,14 @@ export function measureBounds(
   const tested = (id: string): boolean =>
     results.some((result) => result.id === id && result.status !== 'not-exercised');
   const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
-  const articles = generated.controller !== undefined && hasDocumentedSettings(generated.controller);
-  // With other settings, a missing bound must not look like one that holds.
-  const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };
   return [
-    { measure: 'checkedConvergenceMs', bound: when('converges-in-3s', CONVERGENCE_BOUND / 1000) },
-    // These two include the changes to which the 3 s do not apply, so no bound applies to them.
-    { measure: 'statusConvergenceMs', bound: null, ...why },
-    { measure: 'statusAccuracy', bound: null, ...why },
+    {
+      measure: 'checkedConvergenceMs',
+      bound: when('converges-in-3s', statusLimitsIn(generated).change / 1000),
+    },
+    // These two include the changes to which the limit does not apply, so no bound applies to them.
+    { measure: 'statusConvergenceMs', bound: null },
+    { measure: 'statusAccuracy', bound: null },
     { measure: 'failoverMs', bound: null },
     { measure: 'longestClientWaitMs', bound: null },
     { measure: 'loadBalancerFailoverMs', bound: null },

@@ -1,17 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { JoinRequest } from '../../../core/controller/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
-import { RESERVATION_ENDED, joinRejectsInitialised } from './join-validation.ts';
+import { joinRejectsInitialised } from './join-validation.ts';
+import { RESERVATION_ENDED } from './stray-members.ts';
 import { FakeObservation, row } from './testing/fake-observation.ts';
 
 const RESERVATION_TIME = 1_000;
+const REMOVAL_TIME = 50_000;
 const OTHER_DATA = { cluster: 2, incarnation: 99 };
 const MEMBERS = [row(0, { isLeader: true }), row(1), row(2, { suffrage: 'learner' })];
 
 /** ctrl1 leads, ctrl3 is a learner, and ctrl4 is blank. */
 function started(): FakeObservation {
   const world = new FakeObservation();
-  joinRejectsInitialised(world, world, RESERVATION_TIME);
+  joinRejectsInitialised(world, world, { reservation: RESERVATION_TIME, removal: REMOVAL_TIME });
   return world.start().respond(0, { list: MEMBERS }).pass(1);
 }
 
@@ -27,7 +29,8 @@ const passed = (node: number, layer: 'network' | 'state' | 'consistency' | 'rese
     remedy: '',
   }) as const;
 const GRANTED = { kind: 'join-reservation', cluster: 1, ticket: 40, event: 'granted' } as const;
-const added = (world: FakeObservation) => world.respond(0, { list: [...MEMBERS, row(3)] });
+const added = (world: FakeObservation) =>
+  world.respond(0, { list: [...MEMBERS, row(3, { suffrage: 'learner' })] });
 
 describe('the property join-rejects-initialised', () => {
   it('allows the join of a blank node', () => {
@@ -148,4 +151,46 @@ function initializedAfter(time: number) {
 testExcuse(RESERVATION_ENDED, {
   alone: () => initializedAfter(RESERVATION_TIME),
   withBug: () => initializedAfter(RESERVATION_TIME - 1),
+});
+
+describe('a member that was initialized after its reservation had ended', () => {
+  const stray = () => added(started().log(3, GRANTED).pass(RESERVATION_TIME).setDisk(3, OTHER_DATA));
+  const underLeader = () => stray().respond(0, { holdsLease: true });
+
+  it('must not be reported as joined', () => {
+    const line = { kind: 'join-ended', cluster: 1, join: 7, node: 3, found: '', remedy: '' } as const;
+    expect(underLeader().log(0, { ...line, outcome: 'TIMEOUT' }).messages).toEqual([]);
+    expect(underLeader().log(0, { ...line, outcome: 'joined' }).messages).toEqual([
+      expect.stringContaining('ctrl1 reports that ctrl4 has joined'),
+    ]);
+  });
+
+  it('must not get a vote', () => {
+    const world = underLeader().respond(0, { list: [...MEMBERS, row(3)] });
+    expect(world.messages).toEqual([expect.stringContaining('ctrl1 lists ctrl4 as a voter')]);
+  });
+
+  it('must be removed in time by a leader that works', () => {
+    expect(underLeader().pass(REMOVAL_TIME - 1).messages).toEqual([]);
+    expect(underLeader().pass(REMOVAL_TIME).messages).toEqual([expect.stringContaining('still lists ctrl4')]);
+  });
+
+  it('gives the leader its whole time again after it has lost its majority', () => {
+    const world = underLeader()
+      .pass(REMOVAL_TIME - 1)
+      .setConnection(0, 1, 'broken');
+    expect(
+      world
+        .pass(REMOVAL_TIME)
+        .setConnection(0, 1, 'works')
+        .pass(REMOVAL_TIME - 1).messages,
+    ).toEqual([]);
+    expect(world.pass(1).messages).toHaveLength(1);
+  });
+
+  it('is exempt until its removal', () => {
+    expect(underLeader().ended).toEqual([]);
+    const world = underLeader().respond(0, { list: MEMBERS });
+    expect(world.pass(REMOVAL_TIME)).toMatchObject({ ended: [RESERVATION_ENDED.cause], violations: [] });
+  });
 });

@@ -1,8 +1,8 @@
 import type { JoinRequest } from '../../../core/controller/index.ts';
-import { defineExcuse } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { ClusterData, LogLine, Observation, Verdict } from './observation.ts';
 import { isListedAs, rowOf } from './list-rows.ts';
+import { watchStrayMembers } from './stray-members.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 
 /** The content of a disk from a true time on. `local` is the same time by the node's clock. */
@@ -12,11 +12,11 @@ interface DiskPeriod {
   readonly local: Micros;
 }
 
-/** Exemption c. */
-export const RESERVATION_ENDED = defineExcuse({
-  effect: 'exempt',
-  cause: 'after a lost or expired reservation',
-});
+/** For how long a node is reserved, and within which time a working leader removes a member that cannot join. */
+export interface JoinTimes {
+  readonly reservation: Micros;
+  readonly removal: Micros;
+}
 
 /** The declaration of the property. */
 export const JOIN_REJECTS_INITIALISED: DeclaredProperty = {
@@ -43,9 +43,12 @@ export const JOIN_REJECTS_INITIALISED: DeclaredProperty = {
  *    if it has the member's address and suffrage, or arrives while the node's own join is still under way.
  * b. A leader acts on responses, so it is enough that the node was blank at some time during the step or request.
  * c. No leader can prevent that a reserved node is initialized after its reservation has expired, or was lost with
- *    its disk. The entry may then be committed, but the node does not take it up (rule 3).
+ *    its disk. The entry may then be committed, but the node does not take it up (rule 3). It is never reported as
+ *    joined or given a vote, and a working leader removes it in time (`stray-members.ts`).
  */
-export function joinRejectsInitialised(world: Observation, verdict: Verdict, reservationTime: Micros): void {
+export function joinRejectsInitialised(world: Observation, verdict: Verdict, times: JoinTimes): void {
+  const reservationTime = times.reservation;
+  const addStrayMember = watchStrayMembers(world, verdict, times.removal);
   const history = new Map<number, DiskPeriod[]>();
   /** By `cluster/join`: the true time at which the join's current step began. */
   const stepStarts = new Map<string, Micros>();
@@ -111,7 +114,7 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
       const { data = null, local = 0 } = history.get(id)?.at(-1) ?? {};
       if (data === null || (data.cluster === cluster && data.incarnation === incarnation)) continue;
       const reservedUntil = reservations.get(id)?.get(incarnation) ?? unloggedReservations.get(id);
-      if (local >= (reservedUntil ?? Infinity)) verdict.excuse(RESERVATION_ENDED);
+      if (local >= (reservedUntil ?? Infinity)) addStrayMember({ leader, cluster, node: id, incarnation });
       else
         violate(
           leader,

@@ -1,9 +1,6 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Observation } from './observation.ts';
 
-/** The base timeout, with a margin for drift. After a longer silence, a controller must not trust what was held back. */
-const MAX_SILENCE: Micros = 2_100_000;
-
 /**
  * Which controllers can reach each other, from the simulator's record. Two are reachable if a chain of open links leads
  * from each to the other. A link is open if it delivers messages between two running controllers of one cluster.
@@ -90,11 +87,11 @@ export class Reachability {
     if (world.link(to, from) !== 'broken') echoed[to] = Math.max(echoed[to] ?? until, until);
   }
 
-  /** Returns whether a peer's silence may be too short for a node to know of an outage. */
+  /** Returns whether a peer's silence may be too short for a node to know of an outage, and to distrust what was held back. */
   private awaits(node: number, peer: number): boolean {
     const { world } = this;
     const since = Math.max(world.heartbeatAt(node, peer), this.blindUntil[node] ?? 0);
-    return world.now - since <= MAX_SILENCE;
+    return world.now - since <= world.limits.maxSilence;
   }
 
   /** A node cannot measure a silence while it is down, or while its clock stands still. A mere pause is no obstacle. */

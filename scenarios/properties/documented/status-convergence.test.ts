@@ -145,17 +145,15 @@ describe('the property converges-in-3s', () => {
     expect(changed(3)).toEqual(['converges-in-3s']);
   });
 
-  it('is checked only with the default settings, no message loss and at most 200 ms of latency', () => {
-    for (const of of [
-      withNetwork({ latency: [0, 200_001] }),
-      withNetwork({ loss: 0.01 }),
-      withNetwork({ bandwidth: 1_000_000 }),
-    ]) {
-      const fixture = listingControllers(of).setOnline(0, 1, false);
-      fixture.pass(20 * SECOND).end();
-      expect(fixture.violated).toEqual([]);
-      expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
-    }
+  it.each([
+    [{ latency: [0, 250 * MS] }, 3 * SECOND],
+    [{ loss: 0.01 }, 3 * SECOND],
+    [{ bandwidth: 1_000_000 }, 3 * SECOND],
+    [{ latency: [0, SECOND] }, 3700 * MS],
+  ] as const)('gives a crash in the network %j a limit of %i µs', (network, limit) => {
+    const fixture = listingControllers(withNetwork(network)).pass(4 * SECOND);
+    expect(fixture.stop(2).pass(limit - 1).violated).toEqual([]);
+    expect(fixture.pass(1).violated).toEqual(['converges-in-3s']);
   });
 });
 
@@ -165,7 +163,9 @@ describe('the property lists-are-right', () => {
    * them.
    */
   const lossy = (wrong: number): ReturnType<typeof listingControllers> => {
-    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    const fixture = listingControllers(withNetwork({ loss: 0.05 }))
+      .ignoring('converges-in-3s')
+      .pass(3 * SECOND);
     fixture.setOnline(0, 1, false).pass(wrong * 100 * MS);
     return fixture.setOnline(0, 1, true);
   };
@@ -188,7 +188,9 @@ describe('the property lists-are-right', () => {
   });
 
   it('counts wrong observations after late heartbeats too', () => {
-    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    const fixture = listingControllers(withNetwork({ loss: 0.05 }))
+      .ignoring('converges-in-3s')
+      .pass(3 * SECOND);
     deliverHeartbeats(fixture, [1, 0], 50, 6 * SECOND)
       .setOnline(0, 1, false)
       .pass(5 * SECOND)
@@ -225,7 +227,7 @@ describe('the measure statusAccuracy', () => {
     expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 90, n: 90 });
   });
 
-  it('counts a wrong status for its whole duration in a run without a bound', () => {
+  it('counts a wrong status for its whole duration', () => {
     const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
     fixture.setOnline(0, 1, false).pass(250 * MS);
     fixture

@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   MS,
   SECOND,
@@ -6,12 +6,8 @@ import {
   listingControllers,
 } from '../guarantees/status-convergence/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
-import { controller } from '../../../core/controller/index.ts';
-import { standFor } from '../../nodes/releases/own-version.ts';
-import { release } from '../../nodes/releases/release.ts';
-import { Observer } from '../observer/observer.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
-import { BUSY, EARLIER_RULE, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
+import { BUSY, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';
 
 /** The link between ctrl1 and ctrl3 is slow for a time, with a round trip of 2 s. Then ctrl3 stops. */
 function stopsBehindSlowLink(
@@ -40,51 +36,6 @@ testExcuse(SLOW_LINK, {
   alone: () => outcomeOf(stopsBehindSlowLink(4_990 * MS)),
   withBug: () => outcomeOf(stopsBehindSlowLink(5_001 * MS)),
 });
-
-/** ctrl3 stops, and one controller lists it as online for 5 s. ctrl1 runs a version without the three rules. */
-function stopsBesideEarlierVersion(stale: number) {
-  const fixture = listingControllers().pass(4 * SECOND);
-  const state = fixture.controller(0);
-  standFor(state, {
-    release: { ...release, convergesStrictly: false },
-    process: controller(state.fixed.settings),
-    state,
-  });
-  return outcomeOf(
-    fixture
-      .stop(2)
-      .setOnline(1, 2, stale === 1)
-      .pass(5 * SECOND),
-  );
-}
-
-testExcuse(EARLIER_RULE, {
-  alone: () => stopsBesideEarlierVersion(0),
-  withBug: () => stopsBesideEarlierVersion(1),
-});
-
-it.each([
-  [4 * SECOND - 1, null],
-  [4 * SECOND, 'converges-in-3s'],
-])(
-  "an earlier version's lead ends 1 s after a stop, and a follower lists that after %i µs",
-  (after, violation) => {
-    const isLax = vi.spyOn(Observer.prototype, 'isLax').mockImplementation((node) => node === 0);
-    onTestFinished(() => isLax.mockRestore());
-    const fixture = listingControllers()
-      .makeLeader(0)
-      .passAsLeader(0, 4 * SECOND);
-    fixture.stop(2).passAsLeader(0, SECOND).stop(0).setOnline(1, 0, false);
-    expect(
-      outcomeOf(
-        fixture
-          .pass(after - SECOND)
-          .setOnline(1, 2, false)
-          .pass(SECOND),
-      ).violation,
-    ).toBe(violation);
-  },
-);
 
 const CUT = { cut: true, latency: [50_000, 200_000] } as const;
 

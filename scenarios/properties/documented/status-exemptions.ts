@@ -3,7 +3,7 @@ import type { Excuse, Micros } from '../../../sim/index.ts';
 import type { Observation } from './observation.ts';
 import { clockLossOf, runs } from './reachability.ts';
 import type { Stall } from './reachability.ts';
-import type { StatusRow, StatusRows } from './status-rows.ts';
+import type { Expected, StatusRow, StatusRows } from './status-rows.ts';
 
 /** Exemption a of converges-in-3s. */
 export const NEWER_CUT = defineExcuse({ effect: 'exempt', cause: 'after one cut had replaced another' });
@@ -12,34 +12,31 @@ export const SLOW_LINK = defineExcuse({ effect: 'exempt', cause: 'behind a link 
 /** Exemption c. */
 export const HELD_UP = defineExcuse({ effect: 'exempt', cause: 'behind messages that held up a link' });
 /** Exemption d. */
-export const SUSPENDED = defineExcuse({ effect: 'exempt', cause: 'after a clock had stood still' });
+export const SUSPENDED = defineExcuse({ effect: 'exempt', cause: 'after a clock had fallen behind' });
 /** Exemption e. */
 export const BUSY = defineExcuse({ effect: 'exempt', cause: 'on a controller that could not respond' });
 
-/** Exemption f. */
-export const EARLIER_RULE = defineExcuse({ effect: 'exempt', cause: 'on or under a controller of 0.4.0' });
-
-/** An exemption, and the true time from which it lets the 3 s count. */
+/** An exemption, and the true time from which it lets the limit count. */
 export interface Postponement {
   readonly excuse: Excuse;
   readonly until: Micros;
 }
 
-/** No heartbeat of a leader counts for longer, unless a link stays slow. */
-const MAX_VIEW_AGE: Micros = 3_000_000;
+/** The number of heartbeats after which an older delay has left the moving average. */
+const AVERAGED_HEARTBEATS = 32;
 
-/** Finds exemptions a to d and f for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
+/** Finds exemptions a to d for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
 export class Postponements {
   private readonly world: Observation;
   private readonly rows: StatusRows;
   /** By node: the true time until which it has held a lease, or Infinity while it does. */
   private readonly ledUntil = new Map<number, Micros>();
-  /** The nodes that ran a version without the three rules when they last held a lease. */
-  private readonly laxLeaders = new Set<number>();
   /** By both nodes: the true time until which their links were last held up. */
   private readonly heldUntil: Micros[][];
   /** By node: the true and local times at which it last stopped running, until it runs again. */
   private readonly stalls = new Map<number, Stall>();
+  /** By node: the lowest rate of its clock, and the true time until which it has last been slower than the drift bound. */
+  private readonly slowClocks = new Map<number, { readonly rate: number; readonly until: Micros }>();
   /** Each time that a node has woken up with a clock that had stood still, and the time that the clock has lost. */
   private readonly wakings: { readonly node: number; readonly at: Micros; readonly lost: Micros }[] = [];
 
@@ -54,20 +51,8 @@ export class Postponements {
     });
   }
 
-  /** Returns the exemptions that may apply to a row. */
-  of(row: StatusRow): readonly Postponement[] {
-    const { world } = this;
-    const leaders = this.leadersOf(row);
-    const lax = [...leaders].flatMap(([node, until]) => (this.laxLeaders.has(node) ? [until] : []));
-    if (world.isLax(row.observer)) lax.push(world.now);
-    return [
-      ...this.postponements(row, [...leaders.keys()]),
-      ...lax.map((until) => ({ excuse: EARLIER_RULE, until: Math.min(until, world.now) })),
-    ];
-  }
-
-  /** Returns the recent leaders whose statuses can still count in a row, each with the time of its last word. */
-  private leadersOf({ observer, subject }: StatusRow): ReadonlyMap<number, Micros> {
+  /** Returns the recent leaders whose statuses can still count in a row. */
+  leadersOf({ observer, subject }: StatusRow): readonly number[] {
     const { world } = this;
     const { reachability } = this.rows;
     const slowOf = (leader: number): Micros =>
@@ -75,17 +60,20 @@ export class Postponements {
     const wokeAt = this.wakings.findLast(({ node }) => node === observer)?.at ?? 0;
     const heardUntil = (leader: number): Micros =>
       Math.max(reachability.provableUntil(observer, leader), world.extendedUntil(observer, leader), wokeAt);
-    return new Map(
-      [...this.ledUntil]
-        .map(([node, until]) => [node, Math.min(Math.max(until, slowOf(node)), heardUntil(node))] as const)
-        .filter(([node, until]) => node !== observer && world.now <= until + MAX_VIEW_AGE),
+    // No heartbeat of a leader counts for longer than the limit, unless a link stays slow.
+    const countsUntil = (leader: number, ledUntil: Micros): Micros =>
+      Math.min(Math.max(ledUntil, slowOf(leader)), heardUntil(leader)) +
+      world.limits.change +
+      Math.max(this.excessOf(leader, subject), this.excessOf(observer, leader));
+    return [...this.ledUntil].flatMap(([node, until]) =>
+      node !== observer && world.now <= countsUntil(node, until) ? [node] : [],
     );
   }
 
-  private postponements(
-    { observer, subject, expected }: StatusRow,
-    leaders: readonly number[],
-  ): readonly Postponement[] {
+  /** Returns the exemptions that may apply to a row. */
+  of(row: StatusRow, { rule, since }: Expected): readonly Postponement[] {
+    const { observer, subject } = row;
+    const leaders = this.leadersOf(row);
     const { world } = this;
     const { reachability } = this.rows;
     const latest = (excuse: Excuse, times: readonly Micros[]): Postponement => ({
@@ -95,26 +83,51 @@ export class Postponements {
     const sources = [observer, ...leaders];
     // The observer's own slow link to a leader matters only if that leader's statuses last longer than usual.
     const lasting = leaders.filter(
-      (node) => expected?.rule === 3 || world.connection(node, subject).condition === 'degraded',
+      (node) => rule === 3 || world.connection(node, subject).condition === 'degraded',
     );
-    const slow = latest(SLOW_LINK, [
-      ...sources.map((node) => world.extendedUntil(node, subject)),
-      ...lasting.map((node) => world.extendedUntil(observer, node)),
-    ]);
-    if (expected?.rule === 1) {
+    const links = [
+      ...sources.map((node) => [node, subject] as const),
+      ...lasting.map((node) => [observer, node] as const),
+    ];
+    const slowAfter = (from: Micros): Postponement =>
+      latest(
+        SLOW_LINK,
+        links.flatMap(([a, b]) => [world.extendedUntil(a, b), from + this.excessOf(a, b)]),
+      );
+    if (rule === 1) {
       const relayed = leaders.map((node) =>
         Math.min(reachability.provableUntil(node, subject), reachability.provableUntil(observer, node)),
       );
       const cut = latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]);
-      const from = Math.max(expected.since, cut.until, slow.until);
-      return [cut, slow, { excuse: SUSPENDED, until: this.afterSuspensions(sources, from) }];
+      const slow = slowAfter(Math.max(since, cut.until));
+      const behind = [this.afterSuspensions(sources, slow.until), this.afterSlowClocks(sources, slow.until)];
+      return [cut, slow, latest(SUSPENDED, behind)];
     }
-    const ends = expected?.rule === 2 ? [subject] : [subject, observer];
+    const ends = rule === 2 ? [subject] : [subject, observer];
     const held = latest(
       HELD_UP,
       ends.flatMap((end) => sources.map((node) => this.heldUntil[end]?.[node] ?? 0)),
     );
-    return expected?.rule === 2 ? [held] : [held, slow];
+    return rule === 2 ? [held] : [held, slowAfter(since)];
+  }
+
+  /** Returns by how much a node's last round trips to a peer have exceeded the one that the limit allows for. */
+  private excessOf(node: number, peer: number): Micros {
+    const { world } = this;
+    const { slowRoundTrip } = world.limits;
+    if (slowRoundTrip === null) return 0;
+    const [there, back] = [world.heartbeats(node, peer), world.heartbeats(peer, node)];
+    const since = back.arrivalBefore(AVERAGED_HEARTBEATS);
+    return Math.max(0, there.longestDelay(back.newestAt(since)) + back.longestDelay(since) - slowRoundTrip);
+  }
+
+  /** Returns a true time plus that by which the timeout outlasts the limit, on the slowest clock of these nodes since then. */
+  private afterSlowClocks(nodes: readonly number[], from: Micros): Micros {
+    const { timeout, saves, change } = this.world.limits;
+    const rates = nodes
+      .map((node) => this.slowClocks.get(node))
+      .map((clock) => (clock !== undefined && clock.until > from ? clock.rate : 1));
+    return from + Math.ceil(timeout / Math.min(...rates)) + saves - change;
   }
 
   /** Returns a true time plus what the clocks of these nodes have lost since, but no later than their last waking. */
@@ -126,11 +139,8 @@ export class Postponements {
 
   private readLease(node: number): void {
     const { world, ledUntil } = this;
-    if (world.responses(node)?.holdsLease === true) {
-      ledUntil.set(node, Infinity);
-      if (world.isLax(node)) this.laxLeaders.add(node);
-      else this.laxLeaders.delete(node);
-    } else if (ledUntil.get(node) === Infinity) ledUntil.set(node, world.now);
+    if (world.responses(node)?.holdsLease === true) ledUntil.set(node, Infinity);
+    else if (ledUntil.get(node) === Infinity) ledUntil.set(node, world.now);
   }
 
   private readConditions(node: number): void {
@@ -140,6 +150,10 @@ export class Postponements {
       const until = world.inTimeFrom(node, peer);
       held[peer] = until > world.now ? until : Math.min(before, world.now);
     }
+    const [clock, rate] = [this.slowClocks.get(node), 1 + world.driftPpm(node) / 1e6];
+    if (rate < 1 && world.connection(node, node).condition !== 'works')
+      this.slowClocks.set(node, { rate: Math.min(rate, clock?.rate ?? 1), until: Infinity });
+    else if (clock?.until === Infinity) this.slowClocks.set(node, { ...clock, until: world.now });
     const stall = stalls.get(node);
     if (!runs(world, node)) {
       if (stall === undefined) stalls.set(node, { at: world.now, clock: world.clock(node) });

@@ -6,9 +6,10 @@ import { Memberships } from './memberships.ts';
 import type { Connection, Observation, Responses } from './observation.ts';
 import { Reachability, runs } from './reachability.ts';
 
-/** An expected status with the true time from which its 3 s count. The object is replaced whenever they restart. */
+/** An expected status with the true time from which its limit counts. The object is replaced whenever that restarts. */
 export interface Expected extends ExpectedStatus {
   readonly since: Micros;
+  readonly limit: Micros;
 }
 
 /** A period in which one row of a running controller's list, and what is expected of it, stay the same. */
@@ -161,7 +162,9 @@ export class StatusRows {
         if (pair.reach.isReachable !== isReachable) pair.reach = { isReachable, since };
         const next = expectedStatusOf(world, this.members, observer, subject, partitions);
         const restarts = next?.rule === 3 || (next?.rule === 2 && wasReset[subject] === true);
-        if (restarts || next?.rule !== pair.expected?.rule) pair.expected = next && { ...next, since };
+        if (!restarts && next?.rule === pair.expected?.rule) continue;
+        const limit = next?.rule === 3 ? world.limits.partialPartition : world.limits.change;
+        pair.expected = next && { ...next, since, limit };
       }
     }
   }

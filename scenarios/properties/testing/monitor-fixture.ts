@@ -58,6 +58,10 @@ export class MonitorFixture {
           if (!this.ignored.has(property)) this.violations.push({ property, detail });
         },
         excuse: (_property, { cause }) => this.excused.push(cause),
+        beginExemption: (_property, { cause }) => {
+          this.excused.push(cause);
+          return { dueAt() {}, end() {} };
+        },
         measure: (name, value) => {
           this.measured.set(name, [...(this.measured.get(name) ?? []), value]);
         },

@@ -1,3 +1,6 @@
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+
 /**
  * - `exempt`: the promise does not apply, for a reason that the simulator knows or that the user has declared.
  * - `undecided`: the promise applies, but an apparent failure has another possible cause, or the wait was given up.
@@ -32,6 +35,37 @@ export interface ExcusedChecks {
   readonly effect: Excuse['effect'];
   readonly cause: string;
   readonly checks: number;
+  /** The duration of the longest one, if each is an {@link Exemption}. */
+  readonly longestMs?: number;
+  /** In a campaign: the first seed with an exemption of that duration. */
+  readonly seedOfLongest?: number | string;
+}
+
+/** A period in which a promise would have been violated, had an excuse not applied. */
+export interface Exemption {
+  readonly cause: string;
+  readonly nodes: readonly string[];
+  /** What looks like a violation, such as `ctrl2 lists ctrl3 as online`. */
+  readonly seen: string;
+  /** The true time at which it began, and its duration. One that is open at the end of the run ends there. */
+  readonly atMs: number;
+  readonly durationMs: number;
+  /** What must happen for the promise to hold. */
+  readonly obligation: string;
+  /** The true time by which that is due. Absent if the obligation names an event instead. */
+  readonly deadlineMs?: number;
+}
+
+/** What a monitor knows of an {@link Exemption} when it begins. */
+export interface ExemptionStart extends Pick<Exemption, 'seen' | 'obligation'> {
+  readonly nodes: readonly NodeIndex[];
+}
+
+/** An {@link Exemption} that has begun. */
+export interface OpenExemption {
+  /** Sets or moves its deadline. */
+  dueAt(deadline: Micros): void;
+  end(): void;
 }
 
 /** Sums up the counts of equal causes, in the order in which they first occur. */
@@ -39,7 +73,9 @@ export function sumOfExcused(all: readonly ExcusedChecks[]): readonly ExcusedChe
   const sums = new Map<string, ExcusedChecks>();
   for (const each of all) {
     const key = `${each.effect} ${each.cause}`;
-    sums.set(key, { ...each, checks: each.checks + (sums.get(key)?.checks ?? 0) });
+    const sum = sums.get(key);
+    const longest = sum === undefined || (each.longestMs ?? -1) > (sum.longestMs ?? -1) ? each : sum;
+    sums.set(key, { ...longest, checks: each.checks + (sum?.checks ?? 0) });
   }
   return [...sums.values()];
 }

@@ -33,8 +33,8 @@ export interface Headline {
    */
   readonly measure?: string;
   /**
-   * The measure to show beside the limit if the settings exempt the property (see {@link Reporter.exempt}), or if
-   * exempt checks have exceeded the limit. Default: {@link Headline.measure}.
+   * The measure to show beside the limit if the settings exempt the property (see {@link Reporter.exempt}). A
+   * campaign's chart shows it too. Default: {@link Headline.measure}.
    */
   readonly measureIfExempt?: string;
   /** The measures that `--vary` compares for this headline, including its costs. Default: {@link Headline.measure}. */

@@ -6,7 +6,7 @@ import type { AcceptanceResult } from './acceptance-result.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
-import type { Excuse } from './excuse.ts';
+import type { Excuse, ExemptionStart, OpenExemption } from './excuse.ts';
 import type { ObligationResult } from './obligations.ts';
 
 /**
@@ -197,6 +197,13 @@ export interface Reporter {
   obligation?(result: ObligationResult): void;
   /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */
   excuse?(property: string, excuse: Excuse, seen?: string): void;
+  /** Records an exemption that lasts for some time. It counts as one exempt check. */
+  beginExemption?(property: string, excuse: Excuse, start: ExemptionStart): OpenExemption;
+  /**
+   * Records that the run's settings cannot meet the property's bound on its headline's measure. `bound` applies in its
+   * place, in the measure's unit, and `reason` names the terms of that bound.
+   */
+  deriveBound?(property: string, bound: number, reason: string): void;
   /** Records that the run ends before the property can be decided. It gets no tick, and the verdict is incomplete. */
   undecided?(property: string, reason: string): void;
   /**

@@ -20,6 +20,8 @@ export interface WorldView<T extends ProcessTypes> {
   isPaused(node: NodeIndex): boolean;
   /** True time at which the current save started, or -1 if there is none. */
   savingSince(node: NodeIndex): Micros;
+  /** True time of arrival of the last input that has waited for the node, and whose step has begun. All earlier steps are released. */
+  takenUntil?(node: NodeIndex): Micros;
   /**
    * The state after the last step whose saves are durable; undefined while the node is down. A save that completes
    * during a pause shows in `durable` at once, and here when the node resumes.
@@ -43,6 +45,8 @@ export interface WorldView<T extends ProcessTypes> {
   readonly invariantGuard?: InvariantGuard | undefined;
   /** See {@link System.standingOf}. */
   standingOf?(node: NodeIndex): Standing | undefined;
+  /** Whether both nodes run, and no fault cuts, holds up, slows or thins out the links between them, or affects their disks. */
+  linkWorks?(a: NodeIndex, b: NodeIndex): boolean;
   /** The link's current condition. */
   link(from: NodeIndex, to: NodeIndex): LinkView;
   /**

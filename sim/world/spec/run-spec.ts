@@ -7,7 +7,7 @@ import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../checks/
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../checks/property/violation.ts';
 import type { AcceptedFailure, AcceptedResult } from '../../checks/property/accepted-failure.ts';
-import type { ExcusedChecks } from '../../checks/property/excuse.ts';
+import type { ExcusedChecks, Exemption } from '../../checks/property/excuse.ts';
 import type { ObligationResult } from '../../checks/property/obligations.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
@@ -50,6 +50,12 @@ export interface TraceEvent {
   readonly [field: string]: unknown;
 }
 
+/** The bound that applies in place of a property's own, which the settings cannot meet. */
+export interface DerivedBound {
+  readonly bound: number;
+  readonly reason: string;
+}
+
 /** The result of one property in one run. */
 export interface PropertyResult {
   readonly id: string;
@@ -64,6 +70,10 @@ export interface PropertyResult {
   readonly remedy?: string;
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: readonly ExcusedChecks[];
+  /** The exempt checks that have lasted for some time, in the order in which they began. Absent if there were none. */
+  readonly exemptions?: readonly Exemption[];
+  /** See `Reporter.deriveBound`. */
+  readonly derivedBound?: DerivedBound;
   /** The settings that rule out what the property promises, if any. Its status is then `not-exercised`. */
   readonly exemption?: string;
   /** Why none of its checks could have failed, if so. Its status is then `not-exercised`. */

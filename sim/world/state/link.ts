@@ -105,6 +105,13 @@ export class Link<T extends ProcessTypes> {
     return this.profile.latency[1];
   }
 
+  /** Whether it delivers as many messages as soon as it does without faults. */
+  get isAsUsual(): boolean {
+    return (
+      !this.cut && !this.clogged && this.loss <= this.profile.loss && this.latencyMax <= this.usualLatencyMax
+    );
+  }
+
   /** An immutable snapshot of the link's current condition. */
   get view(): LinkView {
     this.snapshot ??= {

@@ -177,6 +177,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   inboxHead: WorldEvent<T> | null = null;
   inboxTail: WorldEvent<T> | null = null;
   inboxLength = 0;
+  /** The time of arrival of the last input that was taken from the inbox. */
+  takenUntil: Micros = 0;
   /**
    * The number of queued inputs that share the last save that took time; see `DiskProfile.groupCommit`. It is -1 once
    * the current step is outside that group.
@@ -240,6 +242,7 @@ export class SimulatedNode<T extends ProcessTypes> {
     if (event === null) return null;
     this.inboxHead = event.next;
     this.inboxLength -= 1;
+    this.takenUntil = event.time;
     if (event.next === null) this.inboxTail = null;
     event.next = null;
     return event;

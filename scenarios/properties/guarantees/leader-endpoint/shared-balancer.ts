@@ -1,4 +1,5 @@
 import { defineExcuse } from '../../../../sim/index.ts';
+import type { OpenExemption } from '../../../../sim/index.ts';
 import type { ClusterMonitor, Reporter, View } from '../../cluster.ts';
 import { clusterDataOf } from '../../observer/inspection.ts';
 
@@ -11,19 +12,33 @@ export const TWO_CLUSTERS = defineExcuse({
   cause: 'while two clusters answered one balancer',
 });
 
-/** Returns a monitor that counts the health checks that pass while a node of another cluster passes them too. */
+/** Returns a monitor that records each period in which nodes of two clusters pass the balancer's health checks. */
 export function watchSharedBalancer(view: View, report: Reporter, balancer: number): ClusterMonitor {
   /** The cluster of each running node whose last response to the balancer had status 200. */
   const passing = new Map<number, number>();
+  let exemption: OpenExemption | undefined;
+
+  function update(node: number, cluster?: number): void {
+    if (cluster === undefined) passing.delete(node);
+    else passing.set(node, cluster);
+    if (new Set(passing.values()).size > 1) {
+      const nodes = [...passing.keys()];
+      exemption ??= report.beginExemption?.('endpoint-exact', TWO_CLUSTERS, {
+        nodes,
+        seen: `${nodes.map((each) => view.name(each)).join(' and ')} pass the health check`,
+        obligation: 'each response is right for its own cluster',
+      });
+    } else {
+      exemption?.end();
+      exemption = undefined;
+    }
+  }
+
   return {
     onRespond(node, _id, body, origin) {
-      if (origin !== balancer || body.kind !== 'http-response') return;
-      const cluster = body.status === 200 ? clusterDataOf(view, node)?.cluster : undefined;
-      passing.delete(node);
-      if (cluster === undefined) return;
-      passing.set(node, cluster);
-      if (new Set(passing.values()).size > 1) report.excuse?.('endpoint-exact', TWO_CLUSTERS);
+      if (origin === balancer && body.kind === 'http-response')
+        update(node, body.status === 200 ? clusterDataOf(view, node)?.cluster : undefined);
     },
-    onStop: (node) => void passing.delete(node),
+    onStop: (node) => update(node),
   };
 }

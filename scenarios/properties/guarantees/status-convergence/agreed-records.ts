@@ -1,8 +1,8 @@
 import { isOnline } from '../../../../core/controller/index.ts';
 import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
+import { hasSteadyLinks } from '../../bounds.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
 import type { Connection, Observation } from '../../documented/observation.ts';
-import { CONVERGENCE_BOUND } from '../../documented/status-convergence.ts';
 import { formatStatus, isListedAs, rowOf } from '../../documented/list-rows.ts';
 import { StatusRows } from '../../documented/status-rows.ts';
 import type { RaftOptions } from '../../../../core/raft/index.ts';
@@ -77,24 +77,18 @@ export class AgreedRecords {
   /** Whether the property has been violated. Only the first violation is reported. */
   private hasFailed = false;
 
-  constructor(
-    context: ClusterContext,
-    view: View,
-    report: Reporter,
-    world: Observation,
-    isBoundChecked: boolean,
-  ) {
+  constructor(context: ClusterContext, view: View, report: Reporter, world: Observation) {
     this.view = view;
     this.report = report;
     this.world = world;
     this.rows = StatusRows.of(world);
     this.options = context.options;
     const { maxAppendEntries, applyDelay, heartbeatInterval } = context.options;
-    this.isBoundChecked =
-      isBoundChecked && maxAppendEntries >= MIN_BATCH_SIZE && applyDelay <= MAX_APPLY_DELAY;
     const { network, disk } = context.profile;
+    const isSteady = world.limits.isPrompt && hasSteadyLinks(context);
+    this.isBoundChecked = isSteady && maxAppendEntries >= MIN_BATCH_SIZE && applyDelay <= MAX_APPLY_DELAY;
     this.round = 2 * 2 * network.latency[1] + heartbeatInterval + 4 * disk.latency[1];
-    this.bound = CONVERGENCE_BOUND + this.round;
+    this.bound = world.limits.change + this.round;
     for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.checkedPeriods.push(-1);
     for (let node = 0; node < view.nodeCount; node += 1) this.writesSince.push(0);
     if (!this.isBoundChecked) return;

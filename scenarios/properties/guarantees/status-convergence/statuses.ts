@@ -22,7 +22,6 @@ import { ActiveSync } from './sync.ts';
 import { DynamicThreshold } from './threshold.ts';
 import { declared } from '../../declaration.ts';
 import { StatusRows } from '../../documented/status-rows.ts';
-import { statusExemptions } from '../../observer/documented-conditions.ts';
 import { Observer } from '../../observer/observer.ts';
 import { ScopedView } from '../../per-cluster/scoped-view.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
@@ -32,7 +31,7 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   {
     id: 'record-converges',
     sentence:
-      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes.",
+      "Within the limit of converges-in-3s and one commit round, while nothing changes and no message is lost or queued, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes.",
     requirements: ['S1.1', 'S1.4'],
     kind: 'eventually',
   },
@@ -130,8 +129,7 @@ class StatusesMonitor implements ClusterMonitor {
     const whole = view instanceof ScopedView ? view.world : view;
     this.observer = Observer.of(context, whole, report);
     this.parts = [Connectivity.of(context, view), ...(whole === view ? [this.observer] : [])];
-    const isPromised = statusExemptions(context, controller, 0).length === 0;
-    this.records = new AgreedRecords(context, view, report, this.observer, isPromised);
+    this.records = new AgreedRecords(context, view, report, this.observer);
     this.threshold = new DynamicThreshold(controller.heartbeat, view, report);
     this.slow = new SlowNetwork(context, controller, view, report, StatusRows.of(this.observer));
     this.updates = new NewestUpdate(view, report);

@@ -6,10 +6,12 @@ import type { ClusterContext, View } from '../../../../../scenarios/properties/c
 import { Connections } from '../../../../../scenarios/properties/observer/connections.ts';
 import { SlowLinks } from '../../../../../scenarios/properties/observer/slow-links.ts';
 
+const range = (max: Micros): readonly [Micros, Micros] => [0, max];
+
 /** The parts of a run's description that the model's records of connections read. */
-const CONTEXT = {
+export const CONTEXT = {
   options: RAFT_DEFAULTS,
-  profile: { network: { latency: [0, DOCUMENTED_LATENCY] as readonly [Micros, Micros] } },
+  profile: { network: { latency: range(DOCUMENTED_LATENCY) }, disk: { latency: range(0) } },
 } as ClusterContext;
 
 /**

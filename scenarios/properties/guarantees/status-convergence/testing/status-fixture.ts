@@ -35,7 +35,7 @@ export function connectedControllers(of: ClusterContext = documented): Controlle
 
 /** Returns a fixture of controllers that see each other, which checks converges-in-3s and lists-are-right. */
 export function listingControllers(of: ClusterContext = documented): ControllerFixture {
-  return new ControllerFixture(statusConvergence(of, DEFAULTS.controller)).startControllers().setAllOnline();
+  return new ControllerFixture(statusConvergence(of)).startControllers().setAllOnline();
 }
 
 /** Delivers this many heartbeats from one controller to another, which took this long. */

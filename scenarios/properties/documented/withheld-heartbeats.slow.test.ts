@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { statisticOf } from '../../../sim/index.ts';
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { runControllers } from '../../testing/run-controllers.ts';
+import { NO_PROOF, NO_RELAY } from './withheld-heartbeats.ts';
+
+const run = (keys: string, bug?: string) =>
+  runControllers(`workload: { clients: 0 }\nduration: 2m\n${keys}`, 'converges-in-3s', bug);
+
+/** Three lost heartbeats in a row outlast this timeout. */
+const LOSSY = `cluster: { nodes: 5, config: { controller: { heartbeat: { base_timeout: 1s, dynamic_adjustment: false } } } }
+network: { latency: 50ms..150ms, loss: 5% }`;
+
+testExcuse(NO_PROOF, { alone: () => run(LOSSY), withBug: () => run(LOSSY, 'beats-too-seldom') });
+
+/** The leader cannot reach ctrl3, and its heartbeats are too slow to overrule ctrl2. */
+const FAR = `cluster: { nodes: 3 }
+network: { latency: 450ms..500ms }
+faults:
+  - { at: 25s, transfer: { to: ctrl1 } }
+  - { at: 40s, partition: [[ctrl1], [ctrl3]], for: 20s }`;
+
+testExcuse(NO_RELAY, {
+  alone: () => run(FAR),
+  withBug: () => run(`${FAR}\n  - { at: 50s, crash: ctrl3 }`, 'everyone-listed-online'),
+});
+
+it('an exemption lasts as long as its row is wrong, and not since the change', async () => {
+  const { properties, measures } = await run(LOSSY);
+  const { exemptions = [], excused } = properties.find(({ id }) => id === 'converges-in-3s') ?? {};
+  const longestMs = Math.max(...exemptions.map(({ durationMs }) => durationMs));
+  expect(excused).toEqual([
+    { effect: 'exempt', cause: NO_PROOF.cause, checks: exemptions.length, longestMs },
+  ]);
+  expect(exemptions.at(-1)?.atMs).toBeGreaterThan(30_000);
+  expect(Math.max(longestMs, statisticOf(measures['statusConvergenceMs'], 'max') ?? NaN)).toBeLessThan(3000);
+  expect(statisticOf(measures['falselyOffline'], 'max')).toBeGreaterThan(0);
+});
