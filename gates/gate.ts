@@ -8,7 +8,7 @@ import type { SystemGate } from './system/system-gate.ts';
 import type { DrawnParts } from './system/drawn-inputs.ts';
 import { maskError } from '../platform/secrets/secrets.ts';
 
-/** Options of a {@link gate} over a system, in whose runs fast-check draws and shrinks some parts. */
+/** Options of a {@link gate} over a system or a scenario of the cluster, in whose runs fast-check draws and shrinks some parts. */
 export interface DrawnGate extends SystemGate {
   /** Arbitrary of those parts, such as `fc.record({ plan: faultPlans(…) })`. Default: the system generates all. */
   readonly of?: fc.Arbitrary<DrawnParts>;

@@ -11,21 +11,15 @@ cluster:
       heartbeat: { base_timeout: 2s, dynamic_adjustment: true }
       state_sync_interval: 5s
     raft:
-      warnWhenLeaderlessFor: 10s..12s
-      criticalWhenLeaderlessFor: 13s..25s
       electionTimeout: 2200ms..5s
       heartbeatTimeout: 1s..3s
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
 workload: { clients: 10, queue: 64, visits: 1/s, lists: 0.3/s }
-duration: 70s..110s
 acceptance: drawn
 chaos:
-  # These exercise the four documented properties in every run, before any other fault.
-  episodes: [joinBlank, joinInitialized, separateRoles, partitionCluster, isolateLeader]
-  # The trials and the random faults each get their own time, however long the episodes take.
-  trialsFor: 18s..32s
-  randomFor: 22s..42s
-  # The share of the seeds that draw each feature. After a change, measure it as CONTRIBUTING.md describes.
+  # The faults are in input/file/default-faults.ts, with the features that only add faults.
+  preset: default
+  # The share of the seeds that draw each further feature. After a change, measure it as CONTRIBUTING.md describes.
   features:
     bootstrap: 25%
     init: 12%
@@ -43,6 +37,8 @@ chaos:
     fewSessions: 10%
     perNode: 15%
     otherSettings: 100%
+    documentedWarnings: 15%
+    earlyWarnings: 100%
     discovery: 35%
     balancer: 22%
     checkTimeout: 85%
@@ -51,49 +47,11 @@ chaos:
     busyClients: 25%
     fallingLeaders: 30%
     idleClients: 85%
-    frequentFaults: 65%
-    lostDisks: 20%
-    quorumLoss: 15%
-    longOutages: 30%
     secondCluster: 20%
-    hastyOperators: 65%
-    lateMessages: 50%
-    outdatedVoter: 50%
     conflictingLogs: 70%
-    unfitNodes: 20%
-    faultsByRole: 30%
     pacedClients: 100%
-    lateCopies: 75%
-    everyJoiner: 60%
-  lasts: 500ms..12s
-  armed: 40%
-  absent: 30%
   # Some properties need a long quiet period, which these seeds have before their acceptance phase.
   fullRecovery: 10%
-  kinds:
-    {
-      isolate: 3,
-      partition: 2,
-      cut: 2,
-      flap: 1,
-      clog: 2,
-      slow: 3,
-      lossy: 1,
-      duplicate: 1,
-      crash: 4,
-      pause: 2,
-      drift: 1,
-      diskSlow: 1,
-      diskFull: 1,
-      transfer: 2,
-      join: 1,
-      remove: 2,
-      demote: 1,
-      promote: 1,
-      figure8: 1,
-      ambush: 2,
-      burst: 1,
-    }
 # The four documented properties, and the others that nine in ten runs exercise.
 # prettier-ignore
 exercise: [

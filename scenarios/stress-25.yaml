@@ -13,7 +13,9 @@ cluster:
         dynamic_adjustment: true
       state_sync_interval: 5s
 network: { latency: 50ms..200ms }
-workload: { clients: 8, rate: 30/s, bursts: 5% }
+# A client sends one request at a time, so this load needs many, which wait out the faults.
+workload: { clients: 50, rate: 30/s, bursts: 5%, patience: 3m, queue: 200 }
+objectives: { measures: { requestsSent: { share: 99% } } }
 chaos:
   every: 8s..20s
   lasts: 5s..15s

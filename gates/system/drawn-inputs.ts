@@ -16,12 +16,13 @@ import { doubt } from '../../sim/checks/property/obligations.ts';
 import { arbitraryDoubts, spanDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, isArbitrary, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
-import type { DrawnInputs } from './system-subject.ts';
+import { NO_CHANGES } from './system-subject.ts';
+import type { DrawnInputs, DrawnPlans } from './system-subject.ts';
 import { resultOf } from './test-system.ts';
 
 /** The parts of a run that fast-check draws in a gate over a system. The system generates all others. */
 export interface DrawnParts {
-  /** Its faults replace those of the system. Its requests are added to those of the system. */
+  /** Its faults replace those of your system, or are added to those of the cluster's scenario. Its requests are added. */
   readonly plan?: FaultPlan;
   /** Values for the system's own settings. */
   readonly settings?: Readonly<Record<string, number | string | boolean>>;
@@ -56,24 +57,11 @@ const SHRINK_RUNS_OF_PROGRAMS = 30;
  *
  * @throws {TypeError} if the option does not fit the system
  */
-export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnInputs {
-  checkPeer(PEERS.arbitraries);
-  if (typeof system === 'string' || system.form !== undefined)
-    throw new TypeError(
-      'gate: the option of needs a system of your own nodes. For others, use gate({ of, spec }).',
-    );
-  if (!isArbitrary(of))
-    throw new TypeError('gate: of must be an arbitrary, such as fc.record({ plan: faultPlans(…) })');
-  const arbitrary = of as fc.Arbitrary<DrawnParts>;
-  const valueOf = (seed: Seed): fc.Value<DrawnParts> =>
-    drawnValues(arbitrary, drawingSeed('', String(seed))).next().value;
+export function drawnInputs(system: DefinedSystem, of: unknown): DrawnInputs {
+  const { arbitrary, valueOf, doubts } = drawing(of);
   return {
     inputOf: (seed) => inputWith(system, seed, valueOf(seed).value),
-    doubts: [
-      ...arbitraryDoubts(arbitrary),
-      ...spanDoubts({ ...valueOf(1).value }.plan, system.generate(1).span),
-      ...emptyPlanDoubts((seed) => valueOf(seed).value),
-    ],
+    doubts: [...doubts, ...spanDoubts({ ...valueOf(1).value }.plan, system.generate(1).span)],
     async shrink(seed, failed, limitMs) {
       const end = performance.now() + (limitMs ?? Infinity) / 2;
       const first = valueOf(seed);
@@ -102,6 +90,41 @@ export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnI
   };
 }
 
+/**
+ * Returns the plans that a gate with the option `of` adds to the runs of a scenario. The runner shrinks them with the
+ * scenario's other faults.
+ *
+ * @throws {TypeError} if the option is no arbitrary
+ */
+export function drawnPlans(of: unknown): DrawnPlans {
+  const { valueOf, doubts } = drawing(of);
+  return { planOf: (seed) => onlyPlanOf(valueOf(seed).value), doubts };
+}
+
+/** Returns the value that each seed draws from an arbitrary, and the reasons to doubt that arbitrary. */
+function drawing(of: unknown): {
+  readonly arbitrary: fc.Arbitrary<DrawnParts>;
+  readonly valueOf: (seed: Seed) => fc.Value<DrawnParts>;
+  readonly doubts: readonly ObligationResult[];
+} {
+  checkPeer(PEERS.arbitraries);
+  if (!isArbitrary(of))
+    throw new TypeError('gate: of must be an arbitrary, such as fc.record({ plan: faultPlans(…) })');
+  const arbitrary = of as fc.Arbitrary<DrawnParts>;
+  const valueOf = (seed: Seed): fc.Value<DrawnParts> =>
+    drawnValues(arbitrary, drawingSeed('', String(seed))).next().value;
+  const doubts = [...arbitraryDoubts(arbitrary), ...emptyPlanDoubts((seed) => valueOf(seed).value)];
+  return { arbitrary, valueOf, doubts };
+}
+
+/** Returns the plan of a value that may have nothing else, because a scenario of the cluster states the rest. */
+function onlyPlanOf(drawn: DrawnParts): FaultPlan {
+  expectKnown(drawn, ['plan'], 'a value that is drawn for the cluster');
+  expectKnown(drawn.plan, ['faults', 'requests', 'skipped'], 'plan');
+  // fast-check's records have no prototype, so they would differ from those that are read from a scenario file.
+  return { faults: [], requests: [], ...structuredClone(drawn.plan) };
+}
+
 /** An empty plan takes the system's faults away, and puts nothing in their place. */
 function emptyPlanDoubts(drawnOf: (seed: Seed) => DrawnParts): readonly ObligationResult[] {
   for (let seed = 1; seed <= MAX_EMPTY_PLANS; seed += 1) {
@@ -114,6 +137,9 @@ function emptyPlanDoubts(drawnOf: (seed: Seed) => DrawnParts): readonly Obligati
 
 /** Returns the system's input for a seed, with the drawn parts in it. */
 function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): SystemInput {
+  const { form } = system;
+  if (form?.withPlan) return form.inputOf(form.withPlan(form.plainest, onlyPlanOf(drawn)), seed, NO_CHANGES);
+  if (form) throw new TypeError('gate: the option of does not support a system with its own scenario format');
   expectKnown(drawn, PARTS, 'a drawn value');
   const { plan, settings = {}, profile } = drawn;
   expectKnown(settings, Object.keys(system.settings ?? {}), 'settings');

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { runCommand } from '../../reports/index.ts';
+import type { Seed } from '../../reports/index.ts';
 import { joinPath } from '../../reports/paths.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
@@ -7,12 +9,13 @@ import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { decidingOutcome } from '../../runner/run/without-faults.ts';
-import type { Outcome, PreparedRun } from '../../runner/backend/simulation-backend.ts';
+import type { Outcome, PreparedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import { checkFix } from '../../runner/fix/check-fix.ts';
+import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
 import { NO_CHANGES } from './system-subject.ts';
-import type { SystemSubject, GateTest } from './system-subject.ts';
+import type { DrawnPlans, SystemSubject, GateTest } from './system-subject.ts';
 import { testHost, yieldNow } from './test-host.ts';
 
 /**
@@ -21,16 +24,26 @@ import { testHost, yieldNow } from './test-host.ts';
  *
  * @throws {CommandError} if the scenario is missing or invalid
  */
-export async function scenarioSubject(named: string, test: GateTest): Promise<SystemSubject> {
+export async function scenarioSubject(
+  named: string,
+  test: GateTest,
+  drawn?: DrawnPlans,
+): Promise<SystemSubject> {
   const { location, failure } = test;
   const nameOrPath = besideTest(named, location) ?? named;
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
-  const opened = backend.open(nameOrPath, NO_CHANGES);
+  const open: SimulationBackend['open'] = (path, changes) =>
+    backend.open(path, { ...changes, ...(drawn && { planOf: drawn.planOf }) });
+  const opened = open(nameOrPath, NO_CHANGES);
+  // The command can replay a drawn run, but only the test can draw it again.
+  const byTest = { test: commandOf(location, {}) };
+  const testOf = (seed: Seed): GateTest =>
+    drawn ? { ...test, failure: { ...failure, rerunCommand: runCommand(seed, byTest) } } : test;
   const { stored } = opened;
   return {
     properties: opened.properties,
     required: opened.required,
-    doubts: [],
+    doubts: drawn?.doubts ?? [],
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
     run(seed) {
       showNextRun();
@@ -43,7 +56,7 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Sy
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
     report: async (seed, _failed, position) =>
-      `${await runInTest(nameOrPath, seed, test, backend)}\n\n${position}.`,
+      `${await runInTest(nameOrPath, seed, testOf(seed), { open })}\n\n${position}.`,
     ...(stored !== undefined && {
       async recheck() {
         const { report, failing } = await checkFix(stored, failure, yieldNow);
@@ -52,8 +65,7 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Sy
         return report;
       },
     }),
-    campaign: () =>
-      Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
+    campaign: () => Promise.resolve({ scenario: nameOrPath, open, ...(drawn && { gate: byTest }) }),
     replay: (trace) => replayInTest(trace, failure, backend),
   };
 }

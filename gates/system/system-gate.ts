@@ -94,11 +94,11 @@ async function runGateSeeds(
   const test = { location, failure: failureOptionsOf(options), onPage };
   // Only a gate with this option needs fast-check.
   const { of } = options as { readonly of?: unknown };
-  const drawn = of === undefined ? undefined : (await import('./drawn-inputs.ts')).drawnInputs(system, of);
+  const drawing = of === undefined ? undefined : await import('./drawn-inputs.ts');
   const opened =
     typeof system === 'string'
-      ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
-      : await definedSubject(system, test, drawn);
+      ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test, drawing?.drawnPlans(of))
+      : await definedSubject(system, test, drawing?.drawnInputs(system, of));
   const subject = { ...opened, doubts: [...runsDoubts(options), ...opened.doubts] };
   // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
   const isSingleRun = typeof system === 'string' && options.runs === 1;

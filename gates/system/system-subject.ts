@@ -1,7 +1,7 @@
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { ObligationResult, RunResult, SystemInput } from '../../sim/index.ts';
+import type { FaultPlan, ObligationResult, RunResult, SystemInput } from '../../sim/index.ts';
 import type { GateSubject } from '../loop/subject.ts';
 import type { TestLocation } from '../test-location.ts';
 
@@ -26,6 +26,11 @@ export interface DrawnInputs {
   readonly doubts: readonly ObligationResult[];
   /** Shrinks what was drawn for a seed that fails, and returns the smallest input that fails in the same way. */
   shrink(seed: Seed, failed: RunResult, limitMs: number | null): Promise<SystemInput>;
+}
+
+/** The plans that fast-check draws in a gate over a scenario. */
+export interface DrawnPlans extends Pick<DrawnInputs, 'doubts'> {
+  readonly planOf: (seed: Seed) => FaultPlan;
 }
 
 /** The scenario of a campaign that runs inside a test. */

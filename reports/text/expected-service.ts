@@ -15,7 +15,7 @@ export function formatExpectedService(service: ExpectedService): string[] {
   return [formatServed(service), ...formatUnserved(service)];
 }
 
-/** Lists the failed requests by cause, and the excused ones by excuse. */
+/** Lists the failed requests by cause, those that no client has sent, and the excused ones by excuse. */
 export function formatUnserved({ expected, inOutages: withoutMajority }: ExpectedService): string[] {
   const failures = formatFailures(expected).join(', ');
   const excused = [
@@ -24,6 +24,7 @@ export function formatUnserved({ expected, inOutages: withoutMajority }: Expecte
   ];
   return [
     ...formatUnlessNone(failedIn(expected), failures === '' ? 'failed' : `failed: ${failures}`),
+    ...formatUnlessNone(unsentIn(expected), 'never sent (workload.rate)'),
     ...(excused.length === 0 ? [] : [`excused: ${excused.join(', ')}`]),
   ];
 }
@@ -32,10 +33,11 @@ export function formatUnserved({ expected, inOutages: withoutMajority }: Expecte
 export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
   const { expected, inOutages: withoutMajority } = service;
   const failed = failedIn(expected);
-  const excused = unservedIn(expected) - failed + unservedIn(withoutMajority);
+  const excused = unservedIn(expected) - failed - unsentIn(expected) + unservedIn(withoutMajority);
   const phrases = [
     formatServed(service),
     ...formatUnlessNone(excused, 'excused'),
+    ...formatUnlessNone(unsentIn(expected), 'never sent'),
     ...formatUnlessNone(failed, `failed${formatMainCause(expected, failed)}`),
   ];
   return [phrases.join(', ')];
@@ -65,8 +67,15 @@ function unservedIn({ asked, served }: ServedCount): number {
 }
 
 /** The number of requests that the system has failed. */
-function failedIn({ asked, served, excluded = {} }: ServedCount): number {
-  return CAUSES.reduce((rest, [cause]) => rest - (excluded[cause] ?? 0), asked - served);
+function failedIn(all: ServedCount): number {
+  return CAUSES.reduce(
+    (rest, [cause]) => rest - (all.excluded?.[cause] ?? 0),
+    unservedIn(all) - unsentIn(all),
+  );
+}
+
+function unsentIn({ excluded }: ServedCount): number {
+  return excluded?.unsent ?? 0;
 }
 
 function formatFailures({ causes = [] }: ServedCount): string[] {

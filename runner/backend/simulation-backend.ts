@@ -108,6 +108,8 @@ export interface ScenarioChanges extends ScenarioChoices {
   readonly config: readonly string[] | null;
   /** Values for keys of the scenario, which override the configuration too. Absent if there are none. */
   readonly keys?: readonly KeyValue[];
+  /** Returns the faults and requests that a gate adds to the run of a seed. */
+  readonly planOf?: (seed: Seed) => FaultPlan;
   /** See `RunOptions.keepsScenario`. */
   readonly keepsScenario?: true;
   /** Set if a run continues after it has missed an objective on a measure, so that its measures are complete. */

@@ -39,7 +39,7 @@ interface OpenedSystem {
     readonly inputOf: (seed: number | string) => SystemInput;
     readonly smallest?: SystemInput;
   };
-  /** Default: `user`, or `drawn`. */
+  /** Default: `user`. It is `drawn` for the runs of a gate that draws a part of them. */
   readonly source?: ScenarioSource;
   /** The scenario, or null if each seed generates everything. */
   readonly scenario: CommonScenario | null;
@@ -117,19 +117,15 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  {
-    loaded,
-    scenario: original,
-    findingsIn,
-    drawn,
-    source = drawn ? 'drawn' : 'user',
-    ...named
-  }: OpenedSystem,
+  { loaded, scenario: original, findingsIn, drawn, source: given = 'user', ...named }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
   const form = formOf(loaded, host);
-  const { keys } = changes;
+  const { keys, planOf } = changes;
+  const source = drawn || planOf ? 'drawn' : given;
+  if (planOf !== undefined && form.withPlan === undefined)
+    throw new TypeError('gate: with the option of, pass your system itself, and not a scenario file');
   const stated = keys === undefined ? original : withKeysSet(original ?? form.plainest, keys, changes, form);
   const scenario = stated ?? form.plainest;
   const choice = changes.properties && propertyChoice(changes.properties, scenario, form);
@@ -159,7 +155,8 @@ export function openSystem(
     keys !== undefined && loaded.system.form === undefined && !('network' in (original ?? {}));
   const edited = isNetworkPartial ? { ...scenario, isNetworkPartial } : scenario;
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
-    drawn?.inputOf(seed) ?? form.inputOf(edited, seed, changes, quick);
+    drawn?.inputOf(seed) ??
+    form.inputOf((planOf && form.withPlan?.(edited, planOf(seed))) ?? edited, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
   const content = JSON.stringify(loaded.isShipped === true ? scenario : [loaded.digest, stated]);
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
@@ -237,7 +234,8 @@ export function openSystem(
     changes.nodes !== null ||
     changes.durationMicros !== null ||
     changes.config !== null ||
-    keys !== undefined;
+    keys !== undefined ||
+    planOf !== undefined;
   const stored = isChanged || 'steps' in scenario ? null : failure;
   const property = properties.find(({ id }) => id === stored?.property);
   if (stored === null || property === undefined) return opened(statedInput);

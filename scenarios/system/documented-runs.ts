@@ -6,10 +6,10 @@ import { generateRun } from '../runs/generate/generate-run.ts';
 import { livenessExemptions } from '../properties/bounds.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { HEADLINES } from '../properties/headlines.ts';
-import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { hasPeer } from '../nodes/raft-cluster/states.ts';
 import { memberName } from '../nodes/raft-cluster/system.ts';
-import { actionsOf, plannedScenario, withOwnProperties } from './own-properties.ts';
+import { actionsOf } from './planned-actions.ts';
+import { plannedScenario, withOwnProperties } from './own-properties.ts';
 import type { PlannedRun } from './own-properties.ts';
 import { propertiesOf } from './known-properties.ts';
 import { exactRange } from '../input/configuration/defaults.ts';
@@ -99,12 +99,9 @@ export function documentedRuns(
     nodes: size,
     duration: SECOND,
   });
-  const undocumented = controller === undefined ? [] : undocumentedSettings(controller);
   const warnAfter = controller?.leaderless.warnAfter ?? 0;
   const isWarningReached = warnAfter <= MAX_WARNING;
   const exempt = new Map<string, string>();
-  if (undocumented.length > 0)
-    exempt.set('converges-in-3s', `its limit does not apply with ${undocumented.join(', ')}`);
   if (!isWarningReached)
     exempt.set('warns-when-leaderless', 'no run lasts long enough for warnWhenLeaderlessFor above 5 min');
   const unworkable = livenessExemptions({ options, profile });

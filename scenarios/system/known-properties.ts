@@ -80,8 +80,19 @@ export function propertiesOf(
   named: readonly string[] = [],
 ): readonly PropertyInfo[] {
   const all = hasAcceptance ? WITH_ACCEPTANCE : ALL_PROPERTIES;
-  const applicable = all.filter(({ id }) => appliesTo(system, id));
+  const applicable = all
+    .filter(({ id }) => appliesTo(system, id))
+    .map((info) => (system === 'raft' ? ofRaftAlone(info) : info));
   return [...applicable.map((info) => asNamedIn(named, info)), ...objectiveProperties(objectives)];
+}
+
+/** Lets the line of the one documented property that Raft has by itself say what else there is to test. */
+function ofRaftAlone(info: PropertyInfo): PropertyInfo {
+  const { headline, tier } = info;
+  if (tier !== 'documented' || headline === undefined) return info;
+  const untested =
+    'status convergence, leaderless warning and join validation were not tested, and need system: controllers';
+  return { ...info, headline: { ...headline, figure: `${headline.figure}; ${untested}` } };
 }
 
 /**

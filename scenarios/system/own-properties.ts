@@ -8,24 +8,21 @@ import type {
   PropertyInfo,
   RunSpec,
   StateView,
-  TimedRequest,
   Duration,
 } from '../../sim/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
 import { exactRange } from '../input/configuration/defaults.ts';
-import { actionOf } from '../input/file/scenario.ts';
-import type { Scenario, ScenarioAction } from '../input/file/scenario.ts';
+import type { Scenario } from '../input/file/scenario.ts';
 import { generateRun } from '../runs/generate/generate-run.ts';
 import type { GeneratedRun } from '../runs/generate/generated-run.ts';
 import { clusterFormatters } from '../observers/labels/cluster-labels.ts';
 import { HEADLINES } from '../properties/headlines.ts';
-import type { ClusterRequest } from '../nodes/raft-cluster/system.ts';
 import { asController } from '../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { withSetting } from '../input/settings/paths.ts';
-import { validateRequests } from '../input/trace/plan-requests.ts';
 import { clusterSystem } from './cluster-system.ts';
 import { ALL_PROPERTIES } from './known-properties.ts';
+import { actionsOf } from './planned-actions.ts';
 import { clusterOf } from './prepare.ts';
 import { clusterForm } from './scenario-form.ts';
 
@@ -148,17 +145,6 @@ export function plannedScenario(
   };
 }
 
-/**
- * Returns the entries of a scenario's `faults` that have a plan.
- *
- * @throws {SpecError} if a request of the plan is invalid
- */
-export function actionsOf({ faults, requests }: FaultPlan): readonly ScenarioAction[] {
-  const wrong = validateRequests(requests);
-  if (wrong !== null) throw new SpecError('plan', wrong);
-  return [...faults, ...requests.map(operatorAction)];
-}
-
 function plannedInput(base: Scenario, run: PlannedRun): GeneratedRun {
   const { seed, nodes } = run;
   const duration = microsOf('duration', run.duration);
@@ -167,12 +153,4 @@ function plannedInput(base: Scenario, run: PlannedRun): GeneratedRun {
   if (skipped === undefined) return input;
   const why = skipped.why === 'late' ? 'comes after the duration' : 'names a node that the run does not have';
   throw new SpecError('plan', `${JSON.stringify(skipped.what)} ${why}`);
-}
-
-function operatorAction({ at, after, body }: TimedRequest): ScenarioAction {
-  // `validateRequests` has checked the body.
-  const operator = actionOf(body as ClusterRequest);
-  if (operator === undefined)
-    throw new SpecError('plan', `${JSON.stringify(body)} is not an operator action`);
-  return { at, ...(after && { after }), operator };
 }

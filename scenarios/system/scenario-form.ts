@@ -26,6 +26,7 @@ import { fileOf, runShrinker, sameFailure } from '../runs/shrink/shrink-run.ts';
 import { validateRequests } from '../input/trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../input/trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
+import { withPlan } from './planned-actions.ts';
 import { reviewConfiguration } from './review-configuration.ts';
 import {
   ALL_PROPERTIES,
@@ -116,6 +117,7 @@ export function clusterForm(
         ...(nodes === null ? {} : { nodes }),
         ...(durationMicros === null ? {} : { duration: durationMicros }),
       }),
+    withPlan,
     reduce: (scenario, run, violation, _directory, simulator) =>
       reductionOf({ scenario, run, violation, simulator }, vocabulary),
     // The header has its own fields for the scenario's name, the seed and the plan.

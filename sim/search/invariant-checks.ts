@@ -187,6 +187,12 @@ class StatesView implements InvariantView<unknown> {
     return this.clock() - FIRST_READING;
   }
 
+  linkWorks(): never {
+    throw new TypeError(
+      'world.linkWorks has no value in a search, which can delay or lose any message: check this invariant with seeds',
+    );
+  }
+
   /** The responses so far. Their times are positions in the history, which indicate only their order. */
   get responses(): readonly RequestWithResponse[] {
     const { history, nodes } = this;

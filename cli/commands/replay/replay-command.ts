@@ -1,6 +1,9 @@
 import { withActualCommand, emptySuite, runSuite, runSuiteName, runVerdict } from '../../../reports/index.ts';
 import type { ReplayRequest } from '../../../runner/backend/run-request.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import type { Host } from '../../../runner/host/host.ts';
+import { latestTraceOf } from '../../../runner/replay/latest-trace.ts';
 import { replayTrace } from '../../../runner/replay/replay-trace.ts';
 import { exitCodeOfVerdict } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
@@ -15,7 +18,7 @@ import type { Request, Subcommand } from '../../subcommand.ts';
 export const REPLAY: Subcommand<Request & ReplayRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',
-  positionals: [['<file>', 'the trace.jsonl of a run']],
+  positionals: [['<file>', 'the trace.jsonl of a run, or a scenario file for its latest trace']],
   options: [
     ['--break [EVENT]', "wait for a debugger at this event's number or time (default: the violation)"],
   ],
@@ -42,7 +45,9 @@ nearby runs must pass too, and the run that it was shrunk from.
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
   async execute(request, show, host, backend) {
-    const replayed = await replayTrace(request, host, backend, (scenario, seed) => {
+    const file = await traceFor(request, host, backend);
+    if (file !== request.file) show.notes([`The latest trace of ${request.file} is ${file}.`]);
+    const replayed = await replayTrace({ ...request, file }, host, backend, (scenario, seed) => {
       show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed)));
     });
     const { report, context, comparison } = replayed;
@@ -52,6 +57,18 @@ nearby runs must pass too, and the run that it was shrunk from.
     return exitCodeOfVerdict(runVerdict(report), show.requiresComplete);
   },
 };
+
+/** Returns the trace that the request names, directly or by its scenario file. */
+async function traceFor(
+  { file, mutant, out }: ReplayRequest,
+  host: Host,
+  backend: SimulationBackend,
+): Promise<string> {
+  if (!/\.ya?ml$/i.test(file)) return file;
+  const changes = { nodes: null, durationMicros: null, config: null, properties: null };
+  const { name } = (await backend.backendFor(file, mutant)).open(file, changes);
+  return latestTraceOf(name, file, out, host.directory);
+}
 
 function breakAtOf(given: string | true | undefined): Pick<ReplayRequest, 'breakAt'> {
   if (given === undefined) return {};

@@ -46,7 +46,6 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     scenario: null,
     before: { 'check-config ctrl1.yaml': [`cp ${PACKAGE}/docs/examples/openziti.yaml ctrl1.yaml`] },
   },
-  'docs/cluster/controllers.md': { after: ['npx vitest run # exit code 1'] },
   'docs/real-machines/live.md': {
     scenario: null,
     elsewhere: [

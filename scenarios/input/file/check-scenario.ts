@@ -27,6 +27,9 @@ import { actionKeyOf, changesVersion, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-schemas.ts';
+import { checkOperator } from './check-operator.ts';
+import type { ReportProblem } from './check-operator.ts';
+import { PRESET_SPARES } from './default-faults.ts';
 import { checkPlanSize, longestPeriods } from './plan-size.ts';
 import { systemSchema } from './scenario-schema.ts';
 import { chaosSchema, clusterSchema, networkSchema, workloadSchema } from './section-schemas.ts';
@@ -72,7 +75,7 @@ export function checkScenario(
   checkWeights(scenario, report);
   checkExercise(scenario, report);
   checkBalancer(scenario, report);
-  checkOperator(scenario, report);
+  checkOperator(scenario, nodeAt(source, ['chaos', 'preset']) !== nodeAt(source, ['chaos']), report);
   checkSystem(scenario, source, report);
   checkUpgrades(scenario, report);
 }
@@ -102,11 +105,12 @@ function knownNames(
   const network = reread(source, 'network', networkSchema);
   const { swarm } = DEFAULTS;
   const swarming = chaos !== UNREADABLE && chaos?.swarm === true;
+  const hasPreset = chaos !== UNREADABLE && chaos?.preset !== undefined;
   const names = (count: number, nameOf: (index: number) => string): string[] =>
     Array.from({ length: count }, (_, index) => nameOf(index));
   const nodes = (settings: ClusterSettings | undefined): number =>
     (settings?.nodes?.[1] ?? (swarming ? swarm.nodes : DEFAULTS.nodes)) +
-    (settings?.spares?.[1] ?? (swarming ? swarm.spares : DEFAULTS.spares));
+    (settings?.spares?.[1] ?? (hasPreset ? PRESET_SPARES : swarming ? swarm.spares : DEFAULTS.spares));
   const clients = (settings: WorkloadSettings | undefined): number =>
     settings?.clients?.[1] ?? (swarming ? swarm.clients : DEFAULTS.clients);
   return {
@@ -126,8 +130,6 @@ function reread<T>(source: YamlSource, key: string, schema: Schema<T>): T | unde
     ? undefined
     : schema.read(node as YamlValue, new YamlLocation(source, key, [], []));
 }
-
-type ReportProblem = (path: Path, found: string, expected: string) => void;
 
 interface KnownNames {
   /** The names of the members, or null if the cluster's size could not be parsed. */
@@ -352,58 +354,6 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, repo
       'members, or a load balancer (balancer: {})',
     );
   }
-}
-
-/**
- * Reports the actions and episodes of a scenario that only controllers support, such as `init`, if its
- * members may be plain Raft members.
- */
-function checkOperator({ system, faults, chaos }: Scenario, report: ReportProblem): void {
-  if (system === 'controllers') return;
-  if (chaos?.episodes !== undefined)
-    report(
-      ['chaos', 'episodes'],
-      'episodes',
-      'system: controllers, because plain Raft members neither validate joins nor warn',
-    );
-  if (chaos?.trialsFor !== undefined)
-    report(
-      ['chaos', 'trialsFor'],
-      'trials',
-      'system: controllers, because most of their protocols are those of controllers',
-    );
-  if (chaos?.features !== undefined)
-    report(
-      ['chaos', 'features'],
-      'features',
-      'system: controllers, because most features are those of controllers',
-    );
-  const expected = 'system: controllers, because plain Raft members accept only membership changes';
-  faults?.forEach((action, index) => {
-    if (!('operator' in action)) return;
-    const { operator } = action;
-    if (operator.kind === 'init') report(['faults', index, 'init'], 'init', expected);
-    if (operator.kind === 'apiDown')
-      report(
-        ['faults', index, 'apiDown'],
-        'apiDown',
-        'system: controllers, because plain Raft members have no API',
-      );
-    if (operator.kind !== 'join') {
-      if ('via' in operator && operator.via !== undefined)
-        report(
-          ['faults', index, ...(operator.kind === 'transfer' ? ['transfer'] : []), 'via'],
-          operator.via,
-          expected,
-        );
-      return;
-    }
-    if (isOutsider(operator.node)) report(['faults', index, 'join', 'node'], operator.node, expected);
-    if (operator.via !== undefined) report(['faults', index, 'join', 'via'], operator.via, expected);
-    if (operator.address !== undefined) {
-      report(['faults', index, 'join', 'address'], operator.address, expected);
-    }
-  });
 }
 
 /** Reports the settings that would silently have no effect on plain Raft members. */

@@ -36,3 +36,6 @@ export const DEFAULTS = {
    */
   swarm: { nodes: 9, spares: 2, clients: 8 },
 } as const;
+
+/** The most operations that can wait at one client. */
+export const MAX_QUEUE = 1000;

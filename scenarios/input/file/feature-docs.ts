@@ -54,6 +54,10 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'With `acceptance: drawn`: the acceptance phase ends with the step `conflictingLogs`. Without a balancer, that step replaces `crashLeader`.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
+  documentedWarnings:
+    'The leaderless warning keeps its default thresholds, so the leader is isolated for over a minute. Not with a `--duration`.',
+  earlyWarnings:
+    'Controllers warn after 10 to 12 s without a leader, and are critical after 13 to 25 s. Not with `documentedWarnings`, or a stated threshold.',
   otherSettings:
     'Further settings get unusual values, each in a share of these seeds. For example, `maxItems` is one to four.',
   lateCopies:

@@ -1,5 +1,6 @@
 import { rejectMemberLists } from '../configuration/member-lists.ts';
 import { checkScenario } from './check-scenario.ts';
+import { withoutPreset } from './default-faults.ts';
 import type { Problem } from '../../../sim/format/yaml/problem.ts';
 import type { Scenario } from './scenario.ts';
 import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-schema.ts';
@@ -19,8 +20,8 @@ export type ParsedScenario =
 export function parseScenario(file: string, content: string, vocabulary: Vocabulary): ParsedScenario {
   const read = readScenario(file, content, SCENARIO_DOCUMENT, scenarioSchema, (scenario, source, top) => {
     rejectMemberLists(source.root, top);
-    checkScenario(scenario, source, top, vocabulary);
+    checkScenario(scenario && withoutPreset(scenario), source, top, vocabulary);
   });
   if ('problems' in read) return { ok: false, problems: read.problems };
-  return { ok: true, scenario: migrateScenario(read, vocabulary.successors ?? []) };
+  return { ok: true, scenario: migrateScenario(withoutPreset(read), vocabulary.successors ?? []) };
 }

@@ -90,6 +90,8 @@ export const SETTING_FEATURE_NAMES = [
   'fewSessions',
   'perNode',
   'otherSettings',
+  'documentedWarnings',
+  'earlyWarnings',
 ] as const;
 
 /** One of {@link SETTING_FEATURE_NAMES}. */

@@ -24,6 +24,7 @@ import {
   THROUGH,
   SEED_MODES,
 } from './scenario-keywords.ts';
+import { MAX_QUEUE } from './defaults.ts';
 import { FEATURE_DOCS } from './feature-docs.ts';
 import type { Field } from '../../../sim/format/yaml/record.ts';
 
@@ -153,7 +154,11 @@ export type DiskSettings = ValueOf<typeof diskSchema>;
 /** The schema of a scenario's `workload` section. */
 export const workloadSchema = record('the workload: { clients, rate, keys, mix, … }', [
   optional('clients', countRange(0, 50), 'How many clients there are: `client1`, `client2`, … Default 3.'),
-  optional('rate', range(rates), 'Operations of all clients together. Default 5/s.'),
+  optional(
+    'rate',
+    range(rates),
+    'Operations of all clients together. Default 5/s, or less if the clients cannot send that many: one for each client in eight latencies.',
+  ),
   optional('keys', countRange(1, 100), 'How many keys they write and read. Default 5.'),
   optional(
     'mix',
@@ -206,8 +211,8 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
   ),
   optional(
     'queue',
-    countRange(1, 1000),
-    "Max operations that wait at one client; more reads and writes are refused. An operator's action goes ahead of them, and is always sent. Default 8.",
+    countRange(1, MAX_QUEUE),
+    "Max operations that wait at one client; more reads and writes are refused. An operator's action goes ahead of them, and is always sent. Default 8, or room for every operation if `rate` is omitted.",
   ),
 ]);
 
@@ -216,6 +221,11 @@ export type WorkloadSettings = ValueOf<typeof workloadSchema>;
 
 /** The schema of a scenario's `chaos` section. */
 export const chaosSchema = record('chaos: { every, kinds, … }', [
+  optional(
+    'preset',
+    oneOf(['default'] as const),
+    "`default`: the faults of the default scenario, with `system: controllers`. They exercise the four documented properties, and change none of the file's settings. The section's other keys replace those of the preset, and its `features` are added. The defaults of `cluster.spares`, `duration` and `exercise` are then 1, `70s..110s` and `[documented]`.",
+  ),
   optional(
     'swarm',
     booleanSchema,

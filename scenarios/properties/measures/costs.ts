@@ -6,6 +6,7 @@ import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { measureFollowerLag } from './follower-lag.ts';
 import { MajorityOutages } from './majority-outages.ts';
+import { measureSentRequests } from './sent-requests.ts';
 import { Leaders } from '../tracking/leaders.ts';
 
 /**
@@ -23,6 +24,7 @@ export function costs(context: ClusterContext): ClusterFamily {
         new NeedlessElections(context, view, report),
         new MajorityOutages(context, view, report),
         measureFollowerLag(view, report),
+        measureSentRequests(view, report),
         ...(context.controller === undefined ? [] : [warningCounter(report)]),
       ],
     }),

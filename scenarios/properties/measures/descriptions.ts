@@ -1,13 +1,13 @@
 /** The measures that the cluster's monitors record, with their descriptions. An objective can limit each of them. */
 export const MEASURES: Readonly<Record<string, string>> = {
   statusConvergenceMs:
-    "Time from a fault or a recovery until a controller's list is correct, or the next change comes",
-  checkedConvergenceMs: 'The same time, for a member that goes down or comes up, if the limit of 3 s applies',
+    "Time from a fault or a recovery until a controller's list is correct, or the next change comes. A row that turns wrong again counts from then",
+  checkedConvergenceMs: 'The same time, for a member that goes down or comes up, without an exemption',
   lostLeaderMs: 'The same time, for a peer that goes offline while the controller loses its leader',
-  statusAccuracy: 'Share of the listed statuses that are correct from 3 s after a change',
+  statusAccuracy: 'Share of the listed statuses that are correct once their limit has passed',
   statusAccuracyAtAnyTime: 'Share of all listed statuses that are correct, also right after a change',
   statusPromised:
-    'Share of the up/down changes that last 3 s to which the limit then applies without an exemption',
+    'Share of the up/down changes that outlast the limit to which it then applies without an exemption',
   falselyOffline: 'Times in a run that a controller listed a healthy peer as offline',
   leaderlessMs: 'Time for which a running member knows no leader, also at the start',
   leaderlessWarnings: 'Warnings in a run that there is no leader',
@@ -28,6 +28,7 @@ export const MEASURES: Readonly<Record<string, string>> = {
     'Snapshots in a run that a follower installed without having caught up since its last one',
   leaderReturnsMs: 'Time until a connected majority has a leader',
   leadershipShare: 'Share of the time in which a leader holds a lease',
+  requestsSent: "Share of the clients' reads and writes that have left their clients",
   longestClientWaitMs: 'The longest time in a run that a client waited',
   handoverClientWaitMs:
     'The longest time that a client waited during or after a handover without other faults',

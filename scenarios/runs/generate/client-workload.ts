@@ -1,6 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, RunSpan, Stream, Streams, TimedRequest } from '../../../sim/index.ts';
-import { DEFAULTS } from '../../input/file/defaults.ts';
+import { DEFAULTS, MAX_QUEUE } from '../../input/file/defaults.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import type { ClientOperation } from '../../nodes/raft-cluster/client-state.ts';
 import { clientName } from '../../nodes/raft-cluster/system.ts';
@@ -41,16 +41,32 @@ interface ClientBehaviour {
   readonly idle: readonly (readonly [from: Micros, to: Micros])[];
 }
 
-/** Draws the clients' requests during the chaos phase and at the end of the recovery. */
+/** The latencies between two requests of a client at the default rate: four for a write, and as many to catch up after an outage. */
+const LATENCIES_PER_REQUEST = 8;
+
+/** Returns the default rate in operations per second, lowered to what the clients can send. Each sends one request at a time. */
+function defaultRate(clients: number, latency: Micros): number {
+  return Math.min(DEFAULTS.rate, (clients * SECOND) / (LATENCIES_PER_REQUEST * latency));
+}
+
+/** Returns the default length of a client's queue. With the default rate, that holds every request until its timeout. */
+export function defaultQueue({ workload, chaos }: Scenario, patience: Micros): number {
+  const hasDefaultRate = workload?.rate === undefined && chaos?.swarm !== true;
+  const requests = Math.min(MAX_QUEUE, Math.ceil((2 * DEFAULTS.rate * patience) / SECOND));
+  return Math.max(DEFAULTS.queue, hasDefaultRate ? requests : 0);
+}
+
+/** Draws the clients' requests during the chaos phase and at the end of the recovery. `latency` is the network's longest. */
 export function generateWorkload(
   scenario: Scenario,
   streams: Streams,
   clients: number,
   span: RunSpan,
+  latency: Micros,
 ): TimedRequest[] {
   if (clients === 0) return [];
   const end = span.chaos;
-  const behaviour = generateBehaviour(scenario, streams, clients, end);
+  const behaviour = generateBehaviour(scenario, streams, clients, end, latency);
   const startsAcceptance = scenario.acceptance !== undefined && span.recovery === 0;
   const requests = startsAcceptance ? [] : recoveryRequests(clients, behaviour.keys, span);
   if (behaviour.rate <= 0) return requests;
@@ -150,6 +166,7 @@ function generateBehaviour(
   streams: Streams,
   clients: number,
   end: Micros,
+  latency: Micros,
 ): ClientBehaviour {
   const stated = scenario.workload;
   const swarm = scenario.chaos?.swarm === true;
@@ -158,7 +175,11 @@ function generateBehaviour(
   const mix = streams.stream('draw/workload/mix');
   const bursts = streams.stream('draw/workload/bursts');
   const rate =
-    stated?.rate === undefined ? (swarm ? swarmRate(pace) : DEFAULTS.rate) : shareIn(pace, stated.rate);
+    stated?.rate === undefined
+      ? swarm
+        ? swarmRate(pace)
+        : defaultRate(clients, latency)
+      : shareIn(pace, stated.rate);
   const table = stated?.mix ?? (swarm ? mix.pick(SWARM_MIXES) : DEFAULTS.mix);
   return {
     rate: rate / clients,

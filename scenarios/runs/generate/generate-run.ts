@@ -26,7 +26,7 @@ import { workingLatencyOf } from '../../input/regions/working-latency.ts';
 import { generateRecovery, generateRoutine } from './ending.ts';
 import { generateBalancer, withPassingChecks } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
-import { generateWorkload, simultaneousWrites } from './client-workload.ts';
+import { defaultQueue, generateWorkload, simultaneousWrites } from './client-workload.ts';
 import { generateSize } from './cluster-size.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import { generateController, generateSystem } from './controller-settings.ts';
@@ -114,7 +114,13 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     return { at, ...ifDefined('after', after), node: client, body: operation };
   });
   const workload = [
-    ...generateWorkload(scenario, streams, size.clients, { chaos, recovery }),
+    ...generateWorkload(
+      scenario,
+      streams,
+      size.clients,
+      { chaos, recovery },
+      Math.max(network.latency[1], network.clientLatency?.[1] ?? 0),
+    ),
     ...simultaneousWrites(
       size.clients,
       episodes.writes.filter((at) => at < chaos),
@@ -221,11 +227,12 @@ function generateClientSettings(
   // Most clients wait long enough to try all members, some of them twice. The others give up early.
   const persistent = stream.chance(0.8);
   const patience = persistent ? Math.max(drawn, (members + 2) * attemptTimeout) : drawn;
+  const timeout = stated?.patience === undefined ? patience : intIn(stream, stated.patience);
   return {
     attemptTimeout,
     backoff: stated?.backoff ?? DEFAULTS.backoff,
-    patience: stated?.patience === undefined ? patience : intIn(stream, stated.patience),
-    maxQueue: stated?.queue === undefined ? DEFAULTS.queue : intIn(stream, stated.queue),
+    patience: timeout,
+    maxQueue: stated?.queue === undefined ? defaultQueue(scenario, timeout) : intIn(stream, stated.queue),
   };
 }
 

@@ -15,7 +15,7 @@ const frozen = (scenario: Scenario): Scenario =>
   freezeScenario(scenario, generateRun(scenario, 1), 'log-matching');
 
 it.each(['raft', 'controllers'])('states no default of the system %s in a frozen scenario', (system) => {
-  const { cluster, workload = {} } = frozen(scenarioOf(`system: ${system}`));
+  const { cluster, workload = {} } = frozen(scenarioOf(`workload: { rate: 5/s }\nsystem: ${system}`));
   expect(cluster).toStrictEqual({ nodes: [5, 5] });
   expect(['queue', 'through'].filter((key) => key in workload)).toEqual([]);
   const ideal = frozen(

@@ -26,6 +26,11 @@ export interface StateView<State> {
   state(node: string): State | undefined;
   /** The node's own clock in microseconds, for comparison with times in its state. */
   clock(node: string): Micros;
+  /**
+   * Whether two nodes can work together as they do without faults: both are up and not paused, their disks are neither
+   * slow nor full, and no fault cuts, clogs or slows the links between them, or makes them lose messages.
+   */
+  linkWorks(a: string, b: string): boolean;
 }
 
 /** The state of a program that exposes none. */
@@ -56,5 +61,6 @@ export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateVi
       return state instanceof UnseenState ? undefined : state;
     },
     clock: (name) => view.localClock(indexOf(name)),
+    linkWorks: (a, b) => view.linkWorks?.(indexOf(a), indexOf(b)) ?? true,
   };
 }

@@ -71,6 +71,11 @@ export function trackAccess<State, Response>(
         didReadTime = true;
         return world.clock(name);
       },
+      linkWorks(a, b) {
+        // Like the time, a link changes without any step.
+        didReadTime = true;
+        return world.linkWorks(a, b);
+      },
     },
     hasReadTime: () => didReadTime,
     hasReadResponses: () => didReadResponses,

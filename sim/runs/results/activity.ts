@@ -60,8 +60,9 @@ export interface FailedRequests {
  *
  * - `pending`: the run ended before the request's timeout.
  * - `queueFull`: the client's own queue refused it, behind a request that is `pending`.
+ * - `unsent`: its client never sent it for another reason. It expired in that client's queue, or found the queue full.
  */
-export type ExclusionCause = 'pending' | 'queueFull';
+export type ExclusionCause = 'pending' | 'queueFull' | 'unsent';
 
 /** The clients' requests, divided by whether the faults left the system able to serve them. */
 export interface ExpectedService {

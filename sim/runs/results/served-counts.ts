@@ -1,6 +1,6 @@
 import type { ExclusionCause, ServedCount } from './activity.ts';
 
-const EXCLUSION_CAUSES: readonly ExclusionCause[] = ['pending', 'queueFull'];
+const EXCLUSION_CAUSES: readonly ExclusionCause[] = ['pending', 'queueFull', 'unsent'];
 
 /** Adds the counts of later requests to those of earlier ones. */
 export function addServed(before: ServedCount, next: ServedCount): ServedCount {

@@ -1,5 +1,6 @@
 import type { AcceptedFailure } from '../../checks/property/accepted-failure.ts';
 import type { PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
+import type { FaultPlan } from '../../primitives/plan/fault-plan.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { ClientTerms } from '../../checks/service/client-waits.ts';
 import type { Variation } from '../../debugging/explain/variation.ts';
@@ -87,6 +88,12 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     choices: Pick<ScenarioChoices, 'nodes' | 'durationMicros'>,
     quick?: boolean,
   ): I;
+  /**
+   * Returns a scenario that also has the faults and requests of a plan, which a gate has drawn.
+   *
+   * @throws {SpecError} if the plan does not fit the system
+   */
+  withPlan?(scenario: S, plan: FaultPlan): S;
   /**
    * Returns the shrinker's starting candidate for a failed run, with the functions that turn candidates into
    * inputs and scenario files. `directory` is where the shrunk scenario file will be written, and `simulator`

@@ -4,7 +4,6 @@
  */
 export const FAILURE_CAUSES = {
   backlog: { cause: "behind their client's backlog", setting: 'workload.rate' },
-  unsent: { cause: "unsent in their client's queue", setting: 'workload.rate' },
   operator: { cause: "behind an operator's request" },
   election: { cause: 'in changes of leader', setting: 'electionTimeout' },
   search: { cause: 'in search of the leader', setting: 'attemptTimeout' },

@@ -30,8 +30,10 @@ interface Rejection {
 
 const NONE: ServedCount = { asked: 0, served: 0 };
 
+const UNSENT: RequestFate = { kind: 'excluded', cause: 'unsent' };
+
 /**
- * Counts the clients' reads and writes. Each unserved one is a failure, unless one of the excuses in
+ * Counts the clients' reads and writes. Each unserved one that its client has sent is a failure, unless one of the excuses in
  * `sim/checks/service/request-excuses.ts` applies. A request whose client goes down is not counted.
  */
 export class MajorityService implements ClusterMonitor, RequestListener {
@@ -110,22 +112,21 @@ export class MajorityService implements ClusterMonitor, RequestListener {
     const times = breakDown(wait, periods, this.delays.during(request), leaderReturnsWithin(context));
     if (leftTooLittleTime(times, timeToServe(context))) return { kind: 'outage' };
     const queuedFor = this.delays.queuedFor(request);
+    if (queuedFor === null) return UNSENT;
     const main = mainCause(times);
     // A request that has spent most of its time in the queue would not profit from a shorter election.
-    const isBacklog = main === 'election' && 2 * (queuedFor ?? 0) > wait.until - wait.from;
-    const cause = queuedFor === null ? 'unsent' : isBacklog ? 'backlog' : main;
+    const isBacklog = main === 'election' && 2 * queuedFor > wait.until - wait.from;
+    const cause = isBacklog ? 'backlog' : main;
     return { kind: 'failed', reason: refusal?.reason ?? 'NO_RESPONSE', cause };
   }
 
-  /** A rejected request shares the error of the one in progress, but only its own outage excuses it. */
+  /** A rejected request is pending with the one in progress, but only its own outage excuses it. */
   private fateBehind({ blocker, isInOutage }: Rejection): RequestFate {
     const isBehindOperator = blocker === undefined || !isReadOrWrite(blocker);
     const fate = isBehindOperator ? undefined : this.known.get(blocker);
     if (!isBehindOperator && (fate === undefined || fate.kind === 'excluded'))
       return { kind: 'excluded', cause: 'queueFull' };
-    if (isInOutage) return { kind: 'outage' };
-    const reason = fate?.kind === 'failed' ? fate.reason : 'CLIENT_QUEUE_FULL';
-    return { kind: 'failed', reason, cause: isBehindOperator ? 'operator' : 'unsent' };
+    return isInOutage ? { kind: 'outage' } : UNSENT;
   }
 }
 

@@ -4,7 +4,7 @@ import { FAULTS, FAULT_KEYS, MILLISECOND, MINUTE, SECOND, faultKey } from '../..
 import { drawnConfiguration } from '../../../input/configuration/configuration-schema.ts';
 import { operatorVariants } from '../../../input/file/operator-schemas.ts';
 import { FEATURE_NAMES } from '../../../input/file/scenario-keywords.ts';
-import { hasDocumentedSettings } from '../../../properties/observer/documented-conditions.ts';
+import { statusLimitsIn } from '../../../properties/bounds.ts';
 import { QUERY_KINDS } from '../../../nodes/raft-cluster/query.ts';
 import type { ClusterRequest } from '../../../nodes/raft-cluster/system.ts';
 import { frozenConfiguration } from '../../shrink/frozen-settings.ts';
@@ -32,9 +32,9 @@ function settingsIn({ properties, description = '' }: JsonSchema, path: string[]
 
 /** The settings that no default seed varies, each with the reason. */
 const FIXED = {
-  'controller.heartbeat.base_timeout': 'the limit of 3 s needs the documented value',
-  'controller.heartbeat.dynamic_adjustment': 'the limit of 3 s needs the documented value',
-  'controller.state_sync_interval': 'the limit of 3 s needs the documented value',
+  'controller.heartbeat.base_timeout': 'the default scenario tests the documented value',
+  'controller.heartbeat.dynamic_adjustment': 'the default scenario tests the documented value',
+  'controller.state_sync_interval': 'the default scenario tests the documented value',
   'controller.heartbeat.state_sync_interval': 'another spelling of the same',
   'controller.forwarding': "OpenZiti's followers always forward",
   'raft.preferredLeader': 'it is drawn for single nodes',
@@ -44,7 +44,7 @@ const FIXED = {
 };
 
 describe('the seeds of the default scenario', () => {
-  it('vary every setting of a controller, except those that rule out a documented property', () => {
+  it('vary every setting of a controller, except the documented ones of the status', () => {
     const frozen = runs.map((run) => ({ ...chaos, cluster: { config: frozenConfiguration(run) } }));
     const valuesOf = (path: string[]) =>
       frozen.map((each) => JSON.stringify(settingAt(each, ['cluster', 'config', ...path])));
@@ -109,8 +109,13 @@ describe('the seeds of the default scenario', () => {
   it('have the documented settings and network, partition the cluster and isolate its leader, even in a one-minute run', async () => {
     await fc.assert(
       fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
-        const { controller, profile, plan } = generateRun(chaos, seed, overrides);
-        expect(hasDocumentedSettings(controller)).toBe(true);
+        const { controller, options, profile, plan } = generateRun(chaos, seed, overrides);
+        const limits = {
+          change: 3 * SECOND,
+          partialPartition: 3 * SECOND,
+          slowRoundTrip: null,
+        };
+        expect(statusLimitsIn({ controller, options, profile })).toMatchObject(limits);
         expect(profile.network).toMatchObject({ latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0 });
         expect(plan.faults.map(({ fault }) => fault)).toContainEqual(
           expect.objectContaining({ kind: 'isolate', node: '@leader' }),

@@ -8,8 +8,8 @@ import type { FaultContext } from '../fault-context.ts';
  * Something that only some seeds of a scenario have: a group of settings, a part of the deployment, or a kind of
  * trouble. A feature that every run had would hide the bugs that need its absence.
  *
- * No feature rules out one of the four documented properties, so none changes the network or the settings of
- * the online status.
+ * The default scenario tests the documented 3 s, so no feature changes the network or the timeout of the online
+ * status.
  */
 export interface Feature {
   /** The name in a run's summary. */

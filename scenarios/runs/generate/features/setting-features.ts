@@ -9,7 +9,7 @@ import { pathOf } from '../../../input/settings/values.ts';
 import { memberName } from '../../../nodes/raft-cluster/system.ts';
 import { CONTESTED_BOOTSTRAP, MANUAL_BOOTSTRAP, FORMATION_FAULTS_END } from './formation.ts';
 import { generateEvictions, generatePreferredOutage } from './outages.ts';
-import type { Feature, FeatureKeys, NodeCounts } from './feature.ts';
+import type { Feature, FeatureKeys, NodeCounts, RunOutline } from './feature.ts';
 
 /** A backoff with which blank nodes find each other within the opening of a run. */
 const QUICK_RETRY = { min: [SECOND / 2, SECOND], max: [2 * SECOND, 3 * SECOND] } as const;
@@ -127,6 +127,19 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
     // Busy clients would keep evicting each other's sessions, and would hardly be served.
     keys: () => ({ ...raft({ maxSessions: [1, 3] }), workload: { rate: [0.2, 0.8] } }),
   },
+  documentedWarnings: {
+    label: 'documented warnings',
+    fits: (_nodes, _earlier, run) => run.duration === undefined && !statesThreshold(run),
+  },
+  earlyWarnings: {
+    label: 'early warnings',
+    fits: (_nodes, earlier, run) => !earlier.includes('documentedWarnings') && !statesThreshold(run),
+    keys: () =>
+      raft({
+        warnWhenLeaderlessFor: [10 * SECOND, 12 * SECOND],
+        criticalWhenLeaderlessFor: [13 * SECOND, 25 * SECOND],
+      }),
+  },
   otherSettings: { label: 'other settings', keys: settingsOfRows },
   perNode: {
     label: 'per-node settings',
@@ -156,6 +169,11 @@ function settingsOfRows({ voters }: NodeCounts, stream: Stream): FeatureKeys {
     const section = perNode === true ? ['perNode', memberName(stream.int(0, voters - 1))] : ['config'];
     return withSetting(keys, ['cluster', ...section, ...pathOf(setting)], seeds.value);
   }, {});
+}
+
+function statesThreshold({ scenario }: RunOutline): boolean {
+  const { warnWhenLeaderlessFor, criticalWhenLeaderlessFor } = scenario.cluster?.config?.raft ?? {};
+  return (warnWhenLeaderlessFor ?? criticalWhenLeaderlessFor) !== undefined;
 }
 
 function raft(settings: RaftSettings): FeatureKeys {
