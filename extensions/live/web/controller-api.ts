@@ -66,7 +66,7 @@ const MAX_BODY_LENGTH = 1024;
 const OPEN_ROUTES = /^\/(health-checks|raft-checks(\?|$))/;
 
 /** Matches the targets of the API for clients and operators. */
-const API_ROUTES = /^\/(controllers|members|leader|sessions|store|init|metrics|backup)([/?]|$)/;
+const API_ROUTES = /^\/(controllers|members|leader|leaderless|sessions|store|init|metrics|backup)([/?]|$)/;
 
 /**
  * Returns the HTTP handler for a controller's API. It passes requests to the same controller process that

@@ -3,6 +3,7 @@ import type { LeaderlessEpisode, LeaderlessSettings } from '../../../core/contro
 import { moment } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
+import { earlierOf } from '../../nodes/releases/own-version.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { declared } from '../declaration.ts';
 import { followEpisodes } from '../documented/leaderless-episodes.ts';
@@ -62,6 +63,8 @@ export function checkEpisodeHistory(
 
   function checkHistory(node: number): void {
     const state = asController(view.state(node));
+    // An earlier commit may not know the request.
+    if (earlierOf(state) !== undefined) return;
     const request = (): readonly LeaderlessEpisode[] => episodesOf(state, world.clock(node));
     const history = view.inspect?.(request) ?? request();
     const due = (logged.get(node) ?? []).slice(-limitOf('leaderlessEpisodes', state?.fixed.settings ?? {}));

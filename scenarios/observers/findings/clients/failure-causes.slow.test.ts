@@ -5,13 +5,17 @@ import type { FailureCause } from './failure-causes.ts';
 import { MajorityService } from './majority-service.ts';
 
 /** Returns the most frequent cause of the failed requests, or null if none has failed. */
-function causeWith(keys: string): FailureCause | 'unknown' | null {
+function causeWith(keys: string): FailureCause | 'unknown' | 'unsent' | null {
   let service: MajorityService | undefined;
   watchScenario(`${keys}\nduration: 60s\nrecovery: 30s`, 1, (generated) => [
     (view) => (service = new MajorityService(contextOf(generated), view)),
   ]);
   const causes = [...(service?.fates.values() ?? [])].flatMap((fate) =>
-    fate.kind === 'failed' ? [fate.cause ?? 'unknown'] : [],
+    fate.kind === 'failed'
+      ? [fate.cause ?? 'unknown']
+      : fate.kind === 'excluded' && fate.cause === 'unsent'
+        ? [fate.cause]
+        : [],
   );
   const times = (cause: string) => causes.filter((each) => each === cause).length;
   return causes.toSorted((a, b) => times(b) - times(a))[0] ?? null;
@@ -22,7 +26,7 @@ const raft = (settings: string) => `cluster: { nodes: 3, config: { raft: { ${set
 const write = (at: string) => `requests: [{ at: ${at}, client: client1, put: { key: 0, value: 1 } }]`;
 
 // Each case has a value of the named setting with which requests fail, and one with which none does.
-it.each<[FailureCause, (value: string) => string, string, string]>([
+it.each<[FailureCause | 'unsent', (value: string) => string, string, string]>([
   [
     'unsent',
     (rate) => `${raft('')}\n${JITTER}\nworkload: { clients: 1, rate: ${rate}, queue: 1000, patience: 15s }`,

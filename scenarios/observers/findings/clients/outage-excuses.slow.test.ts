@@ -87,7 +87,8 @@ function causesWith(keys: string): ReadonlySet<string | undefined> {
   ]);
   return new Set(
     [...(service?.fates ?? [])].flatMap(([{ at }, fate]) => {
-      if (at < 20 * SECOND || fate.kind === 'served' || fate.kind === 'excluded') return [];
+      if (at < 20 * SECOND || fate.kind === 'served') return [];
+      if (fate.kind === 'excluded') return fate.cause === 'unsent' ? [fate.cause] : [];
       return [fate.kind === 'failed' ? fate.cause : fate.kind];
     }),
   );

@@ -40,7 +40,12 @@ const runs = (faults: readonly string[], write: string) => ({
 testExcuse(NO_MAJORITY, runs(['{ at: 30s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }'], '31s'));
 testExcuse(PENDING_AT_END, runs([], '39.9999s'));
 
-it('a write that is refused behind the balancer fails, and is charged with the full queue', () => {
+it('a write that is refused behind the balancer fails, and the one that finds the queue full is never sent', () => {
   const { expected } = serviceWith([STRANDED], ['18s', '19s']);
-  expect(expected).toMatchObject({ asked: 2, served: 0, failures: [{ reason: 'NOT_LEADER', times: 2 }] });
+  expect(expected).toMatchObject({
+    asked: 2,
+    served: 0,
+    failures: [{ reason: 'NOT_LEADER', times: 1 }],
+    excluded: { unsent: 1 },
+  });
 });

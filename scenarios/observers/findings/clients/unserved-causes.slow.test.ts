@@ -61,8 +61,9 @@ requests: [${writes.join(', ')}]`;
         (view) => oracle(view, patience, outcomes),
       ]);
       const { expected, inOutages } = service?.result() ?? expect.unreachable();
+      // The client's responses do not say whether a request that has timed out was sent.
       const counted = [expected, inOutages].flatMap(({ asked, served, excluded = {} }) => {
-        const known = Object.entries({ served, ...excluded }).flatMap(([cause, n]) =>
+        const known = Object.entries({ served, ...excluded, unsent: 0 }).flatMap(([cause, n]) =>
           Array<string>(n).fill(cause),
         );
         return [...known, ...Array<string>(asked - known.length).fill('failed')];
