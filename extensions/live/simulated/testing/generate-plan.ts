@@ -118,9 +118,10 @@ function addWorkload(plan: Plan): void {
   const { random } = plan;
   for (let left = random.pick([5, 20]); left > 0; left -= 1)
     plan.call(plan.time(0), CLIENT, 'write', plan.host());
-  for (let left = plan.role === 'member' ? random.pick([0, 0, 1, 3, 10]) : 0; left > 0; left -= 1)
+  const addsFailures = plan.role === 'member' && !plan.choosesFailures;
+  for (let left = addsFailures ? random.pick([0, 0, 1, 3, 10]) : 0; left > 0; left -= 1)
     plan.call(plan.time(0), CLIENT, 'write', plan.host(), 'invalid');
-  if (plan.role === 'member' && random.chance(0.3))
+  if (addsFailures && random.chance(0.3))
     plan.call(plan.time(0), CLIENT, 'write', plan.host(), random.pick(NOT_JSON));
   // The register's users work at the same time, and around a fault.
   const at =

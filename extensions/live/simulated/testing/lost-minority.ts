@@ -10,7 +10,7 @@ import type { Plan } from './plan.ts';
 const SERVICE_SECONDS = 15;
 
 /** The time between two events. */
-const STEP = 6 * SECOND;
+const STEP = 7 * SECOND;
 
 /** Something ordinary that happens to one of the two running machines. */
 type Event = (plan: Plan, at: Micros, host: string, other: string) => void;
@@ -29,37 +29,38 @@ const EVENTS: readonly Event[] = [
 
 /** The first member runs the next version, also without saying so. The other may have to lead, and is suspended until the end if a new command succeeds. */
 const upgrade: Event = (plan, at, host, other) => {
-  plan.call(at - 3 * SECOND, host, 'upgradeService', plan.random.chance(0.7));
-  plan.call(at + SECOND, CLIENT, 'transferTo', plan.random.pick([host, other, other]));
-  plan.call(at + 2 * SECOND, CLIENT, 'write', host, plan.random.pick(['invalid', 'invalid', 'new-put']));
-  plan.call(at + 3 * SECOND, CLIENT, 'write', other, 'new-put');
+  plan.call(at - 6 * SECOND, host, 'upgradeService', plan.random.chance(0.7));
+  plan.call(at - SECOND, CLIENT, 'transferTo', plan.random.pick([host, other, other]));
+  for (const each of [host, other])
+    if (plan.random.chance(0.5))
+      plan.call(at + plan.random.int(1, 3) * SECOND, CLIENT, 'write', each, 'new-put');
   plan.call(LONG_FAULT_END - 2 * SECOND, CLIENT, 'upgradeEach');
 };
 
-/** Lets no command fail around an event, a single one that is in flight during it, or many. */
-function addFailures(plan: Plan, at: Micros, hosts: readonly string[]): void {
-  const { random } = plan;
-  const rate = plan.role === 'member' ? random.pick(['never', 'once', 'once', 'often']) : 'never';
-  if (rate === 'once') {
-    const offset = random.pick([-5, -20, -60, -150, 100]) * MILLISECOND;
-    plan.call(at + offset, random.pick(hosts), 'keepFailing', 1);
-  }
-  if (rate === 'often') for (const host of hosts) plan.call(at - 500 * MILLISECOND, host, 'keepFailing', 600);
-}
-
-/** One machine goes down until the faults end, in half of the runs as the leader. */
+/** One machine goes down until the faults end, in half of the runs as the leader. No command fails, or many, or one during the last event. */
 export function lostMinority(plan: Plan): void {
   const { random } = plan;
   const [lost = '', ...others] = random.shuffle(plan.hosts);
+  const isMember = plan.role === 'member';
+  const rate = isMember ? random.pick(['never', 'once', 'once', 'often']) : 'never';
   let at = FORMED + 2 * SECOND;
+  let proposer = random.pick(plan.hosts);
+  const failOften = (): void => {
+    if (rate === 'often') for (const host of plan.hosts) plan.call(at - SECOND / 2, host, 'keepFailing', 600);
+  };
   plan.call(FORMED, CLIENT, 'transferTo', random.pick([lost, random.pick(others)]));
-  addFailures(plan, at, plan.hosts);
   plan.inject(at, { kind: 'crash', node: lost, for: LONG_FAULT_END - at });
-  for (let left = random.int(0, 2); left > 0; left -= 1) {
+  failOften();
+  for (let left = random.pick([0, 1, 1, 2]); left > 0; left -= 1) {
     const [host = '', other = ''] = random.shuffle(others);
+    const event = isMember && random.chance(0.4) ? upgrade : random.pick(EVENTS);
     at += STEP;
-    random.pick(plan.role === 'member' ? [...EVENTS, upgrade, upgrade] : EVENTS)(plan, at, host, other);
-    addFailures(plan, at, others);
+    event(plan, at, host, other);
+    failOften();
+    proposer = event === upgrade ? host : other;
   }
-  plan.expectService(at + 4 * SECOND, SERVICE_SECONDS);
+  if (rate === 'once')
+    plan.call(at + random.pick([-60, -20, -5, 100]) * MILLISECOND, proposer, 'keepFailing', 1);
+  plan.choosesFailures = true;
+  plan.expectService(at + 3 * SECOND, SERVICE_SECONDS);
 }

@@ -20,6 +20,8 @@ export class Plan {
   readonly requests: TimedRequest[] = [];
   /** The time at which all faults end. */
   end = ACTIVE;
+  /** Whether the theme says when commands fail, so that the workload adds no such command. */
+  choosesFailures = false;
   readonly random: RandomSource;
   readonly role: Role;
   readonly hosts: readonly string[];
