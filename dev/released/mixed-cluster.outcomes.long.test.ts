@@ -151,8 +151,11 @@ it('a value that the last release has acknowledged keeps its effect, although it
   const { local, members } = await clusterOfReleases({ a: old }, 'plain', false, 1);
   const machine = {
     initial: [],
-    apply: (state, word) => ({ state: [...state, word === 'date' ? new Date(0) : word], result: null }),
-    query: (state) => state,
+    apply: (state: unknown[], word: string) => ({
+      state: [...state, word === 'date' ? new Date(0) : word],
+      result: null,
+    }),
+    query: (state: unknown[]) => state,
   };
   await members.a.stop();
   const before = await local.start('a', { machine });

@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Machine, MachineTypes } from '../../../../core/raft/index.ts';
+import type { RaftError } from '../../member/raft-error.ts';
+import type { RaftMember } from '../../member/raft-member.ts';
 import { LocalMembers, eventually } from '../../member/testing/local-members.ts';
 import { listMachine } from '../testing/list-machine.ts';
 
@@ -20,21 +23,23 @@ const WORDS = [...NOT_JSON.keys()];
 const codeOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'OK',
-    ({ code }) => code,
+    ({ code }: RaftError) => code,
   );
 
 /** Starts two members, and returns the one that does not lead. */
-async function follower(start) {
+async function follower(start: (local: LocalMembers, name: string) => Promise<RaftMember<MachineTypes>>) {
   const local = await LocalMembers.named('a', 'b');
-  const [a, b] = await Promise.all(['a', 'b'].map((name) => start(local, name)));
+  const [a, b] = await Promise.all([start(local, 'a'), start(local, 'b')]);
   await eventually(() => a.transferLeadership('a'));
   return b;
 }
 
-const plainFollower = (apply, query = (state) => state) =>
+type Plain = Machine<{ State: unknown[]; Command: string; Result: unknown; Query: string; Answer: unknown }>;
+
+const plainFollower = (apply: Plain['apply'], query: Plain['query'] = (state) => state) =>
   follower((local, name) => local.start(name, { machine: { initial: [], apply, query } }));
 
-it.each([
+it.each<[string, Plain['apply']]>([
   ['result', (state, word) => ({ state: [...state, word], result: NOT_JSON.get(word) })],
   ['state', (state, word) => ({ state: [...state, NOT_JSON.get(word) ?? word], result: null })],
 ])('a command fails without an effect if a Machine returns a %s that is not JSON', async (_what, apply) => {
@@ -72,7 +77,10 @@ it('a command fails if it is nested too deeply, or its machine throws something 
 });
 
 it('the error says that a command was applied if a StreamingMachine returns a result that is not JSON', async () => {
-  const machine = { ...listMachine(), apply: (state, word) => state.push(word) && NOT_JSON.get(word) };
+  const machine = {
+    ...listMachine(),
+    apply: (state: string[], word: string) => state.push(word) && NOT_JSON.get(word),
+  };
   const member = await follower((local, name) => local.startStreaming(name, machine));
   const codes = await Promise.all(WORDS.map((word) => codeOf(member.propose(word))));
   expect(codes).toEqual(WORDS.map(() => 'APPLIED_WITHOUT_RESULT'));

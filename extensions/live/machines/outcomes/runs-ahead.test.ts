@@ -17,7 +17,7 @@ function afterTwoRuns(isInPlace = true) {
   const runner = {
     isInPlace,
     isIntact: true,
-    run: (state) => ({ kind: 'complete', outcomes: [], failed: [], state: state + 1 }),
+    run: (state: number) => ({ kind: 'complete', outcomes: [], failed: [], state: state + 1 }),
     discard: () => (runner.isIntact = false),
   };
   const ahead = new RunsAhead(runner);
@@ -51,7 +51,8 @@ it.each([
   const { ahead, runner, releases, hold } = afterTwoRuns();
   ahead.onDurable(raft);
   hold();
-  expect([runner.isIntact, releases]).toEqual([false, [false, false]]);
+  expect(runner.isIntact).toBe(false);
+  expect(releases).toEqual([false, false]);
 });
 
 it.each([
@@ -59,11 +60,13 @@ it.each([
   ['outcome', 1, [0]],
 ])('discards the runs if the next committed entry has another %s', (_what, term, failed) => {
   const { ahead, runner } = afterTwoRuns();
-  expect([ahead.take(2, term, failed), runner.isIntact]).toEqual([undefined, false]);
+  expect(ahead.take(2, term, failed)).toBeUndefined();
+  expect(runner.isIntact).toBe(false);
 });
 
 it('keeps the runs of a deposed leader whose entries may still be committed, but no result', () => {
   const { ahead, runner, releases } = afterTwoRuns();
   ahead.onDurable(raftWith([1, 1, 1, 2], 1, 'follower'));
-  expect([runner.isIntact, releases]).toEqual([true, [false]]);
+  expect(runner.isIntact).toBe(true);
+  expect(releases).toEqual([false]);
 });
