@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { maskJson, maskText } from '../../platform/secrets/secrets.ts';
+import { maskShownJson, maskText } from '../../platform/secrets/secrets.ts';
 
 /** Matches the document of `--json`, which must stay valid. */
 const DOCUMENT = /^\{"schema":\d.*\}\n$/s;
@@ -10,7 +10,7 @@ export function maskStream(stream: NodeJS.WritableStream): void {
   stream.write = (chunk: string | Uint8Array, ...rest: unknown[]): boolean => {
     // The output of worker threads arrives as bytes.
     const text = typeof chunk === 'string' ? chunk : isUtf8(chunk) ? Buffer.from(chunk).toString() : '';
-    const masked = DOCUMENT.test(text) ? maskJson(text) : maskText(text);
+    const masked = DOCUMENT.test(text) ? maskShownJson(text) : maskText(text);
     return write(masked === text ? chunk : masked, ...rest);
   };
 }

@@ -199,6 +199,34 @@ it('leaks nothing in check, whose kept experiment survives a rotation', async ()
   await expectCodes(project, [[2, kept, 'it needs the secret SHOP_TOKEN']]);
 });
 
+it('leaks nothing of a configuration file or a session, and still replays a login and an idempotency key', async () => {
+  const settings = (password: string) => ({ 'config/local.json': { admin: { password } } });
+  const project = new LeakyProject(['login-service.mjs', 'login-test.mjs'], {
+    'package.json': {
+      type: 'module',
+      scripts: { start: 'node login-service.mjs --listen' },
+      dependencies: { pg: '*' },
+    },
+    'schema.sql': 'create table sessions (token text); create table orders (key text);',
+    '.env': 'DATABASE_URL=postgres://app@db.invalid/dev',
+    'signing.pem': '',
+    ...settings(CANARIES.used),
+  });
+  const { code, output } = await project.lockstep('check --keep --jobs 1 --verbose -- node login-test.mjs');
+  expect(code, output).toBe(1);
+  const trace = project.find(/^reports.*race-post-orders.*trace\.jsonl$/);
+  const shown = [output, project.read('lockstep/recorded/output.log')].join();
+  expect(shown).not.toMatch(/p4rtn3r\w|Bearer s3ss10n/);
+  const events = project.read(trace).replace(/.*\n/, '');
+  expect(events).not.toMatch(/p4rtn3r\w|Bearer s3ss10n/);
+  expect(events).toContain('0rd3r1a2b3c4d5e6f7a8b9');
+  await expectCodes(project, [[1, `replay ${trace}`, 'every event matches']]);
+  expect(project.leaks('lockstep/recorded/requests.jsonl', 'config/local.json')).toEqual([]);
+  writeTree(project.folder, settings(`${CANARIES.used}-2`));
+  const kept = `--system ${project.find(/^lockstep.experiments.race-post-orders/)} --seed 1 --no-shrink`;
+  await expectCodes(project, [[1, kept, 'VIOLATED  no-race']]);
+});
+
 it('leaks nothing in check --in-place', async () => {
   servers.sql('create database careless', 'postgres');
   servers.sql(SCHEMA, 'careless');

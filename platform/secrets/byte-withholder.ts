@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { ClientStream } from './client-stream.ts';
-import { knownSecrets, maskInput } from './secrets.ts';
+import { hideByPosition, knownSecrets, maskWhole } from './secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { traceLine } from '../../sim/primitives/values/trace-line.ts';
@@ -47,7 +47,7 @@ const placeOf = ({ connection, to, at = 0 }: Packet, offset = 0): string =>
 function isSearchable(write: readonly Packet[], data: string): boolean {
   if (CONTROL.test(data) || !isUtf8(Buffer.from(data, 'latin1'))) return false;
   if (knownSecrets().masker.isHiddenIn(data)) return false;
-  return write.length === 1 || maskInput(data) === write.map((each) => maskInput(each.data)).join('');
+  return write.length === 1 || maskWhole(data) === write.map((each) => maskWhole(each.data)).join('');
 }
 
 /**
@@ -59,6 +59,8 @@ export class ByteWithholder {
   /** What stands for the data of each segment that was withheld when it was sent. */
   private readonly sent = new Map<string, WithheldBytes>();
   private readonly clients = new Map<string, ClientStream>();
+  /** Whether the project has a known secret, or a packet of this run has shown a credential. */
+  private hasSecrets = false;
 
   constructor(describe: (packet: unknown) => string | undefined) {
     this.describe = describe;
@@ -66,8 +68,9 @@ export class ByteWithholder {
 
   /** Returns the next line of the trace without such bytes. */
   line(line: string): string {
-    if (!line.includes('"connection":') || !line.includes('"data":') || knownSecrets().masker.isEmpty)
-      return line;
+    if (!line.includes('"connection":') || !line.includes('"data":')) return line;
+    this.hasSecrets ||= !knownSecrets().masker.isEmpty || hideByPosition(line) !== line;
+    if (!this.hasSecrets) return line;
     const event = fromPortable(JSON.parse(line) as Json) as {
       readonly message?: unknown;
       readonly effects?: readonly { readonly message?: unknown }[];

@@ -3,6 +3,7 @@ import type { Dirent } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parse } from 'dotenv';
 import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { isSettingsFile } from './settings-files.ts';
 import { ancestorsOf } from '../../reports/paths.ts';
 
 const ENV_FILE = /^\.env(?:rc|[._-].*)?$|\.env(?:\.local)?$|^\.dev\.vars$/;
@@ -37,9 +38,9 @@ export function isEnvFile(path: string): boolean {
   return ENV_FILE.test(basename(path)) && !SOURCE_FILE.test(path);
 }
 
-/** Whether an env file is a template, whose values are public. */
+/** Whether an env file or a configuration file is a template, whose values are public. */
 export function isExampleFile(path: string): boolean {
-  return EXAMPLE.test(basename(path));
+  return EXAMPLE.test(basename(path)) || /\.(?:example|sample|template)(?:\.\w+)?$/.test(path);
 }
 
 /** Returns the content of a small regular file, or no bytes. What Lockstep cannot read, no program that it runs can. */
@@ -60,14 +61,18 @@ function entriesOf(folder: string): readonly Dirent[] {
   }
 }
 
-function filesBelow(root: string, maxDepth: number, isWanted: (name: string) => boolean): string[] {
+function filesBelow(
+  root: string,
+  maxDepth: number,
+  isWanted: (name: string, path: string) => boolean,
+): string[] {
   const files: string[] = [];
   const folders = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of folders)
     for (const entry of entriesOf(folder)) {
       const { name } = entry;
       if (!entry.isDirectory()) {
-        if (isWanted(name)) files.push(join(folder, name));
+        if (isWanted(name, join(folder, name))) files.push(join(folder, name));
       } else if (depth < maxDepth && folders.length < MAX_FOLDERS && !SKIPPED.test(name))
         folders.push({ folder: join(folder, name), depth: depth + 1 });
     }
@@ -100,10 +105,14 @@ export function envFilesLoadedBy(commands: string, folder: string): readonly str
   return Array.from(commands.matchAll(LOADED), ([, path = '']) => resolve(folder, path));
 }
 
-/** Whether the source code in or below a folder has a word, which consists of letters and underscores. */
-export function isWordOfProject(word: string, folder: string): boolean {
-  const pattern = new RegExp(`\\b${word}\\b`);
-  return filesBelow(folder, MAX_DEPTH, (name) => SOURCE_FILE.test(name)).some((file) =>
-    pattern.test(smallFile(file).toString('latin1')),
+/** Returns the configuration files in and below a folder, as far as their paths show that. */
+export function settingsFilesIn(folder: string): readonly string[] {
+  return filesBelow(folder, MAX_DEPTH, (_name, path) => isSettingsFile(path) && !isEnvFile(path));
+}
+
+/** Returns the texts of the source files in and below a folder. */
+export function sourcesIn(folder: string): readonly string[] {
+  return filesBelow(folder, MAX_DEPTH, (name) => SOURCE_FILE.test(name)).map((file) =>
+    smallFile(file).toString('latin1'),
   );
 }

@@ -55,6 +55,8 @@ export const FORMS: ReadonlyMap<string, (secret: string) => string> = new Map([
     OUTER.map(([outer, encode]): Form => [`${inner}+${outer}`, (text) => encode(quote(text))]),
   ),
   ['lines', (text) => text.replaceAll('\\n', '\n')],
+  // Reports put a text on one line.
+  ['folded', (text) => text.replace(/\s+/g, ' ')],
   ['lower', (text) => (text.length < 12 ? text : text.toLowerCase())],
   ['hex', hex],
   // Services store API keys like this.

@@ -146,3 +146,47 @@ it('resolves a name on a machine that has it elsewhere, or has only a public val
   const names = ['A_KEY', 'B_KEY@.env.test', 'DB.password.escaped', 'C_KEY'];
   expect(names.map((name) => known.valueOf(name))).toEqual(['example', 'of-the-job', 'postgres', undefined]);
 });
+
+it('finds the credentials of configuration files, and names each by its key and its file', () => {
+  const settings = {
+    payments: { secretKey: 'open-sesame', routingKey: 'order.paid' },
+    db: 'postgres://ann:hunter-2@db/shop',
+    keys: { partner: '9f2Kq7Zx4Lm1Wb8Rt3' },
+    texts: { password: 'Your password' },
+    commit: '9f2a7c4e1b8d3f6a0c5e',
+  };
+  const known = secretsOf({ 'config/local.json': settings });
+  expect(listed(known)).toEqual({
+    'PAYMENTS_SECRET_KEY@config/local.json': 'open-sesame',
+    'DB.password@config/local.json': 'hunter-2',
+    'KEYS_PARTNER@config/local.json': '9f2Kq7Zx4Lm1Wb8Rt3',
+  });
+  const name = 'PAYMENTS_SECRET_KEY@config/local.json';
+  expect(new KnownSecrets(known.folder, () => ({})).valueOf(name)).toBe('open-sesame');
+  expect(secretsOf({}, { PAYMENTS_SECRET_KEY: 'of-the-job' }).valueOf(name)).toBe('of-the-job');
+});
+
+it('finds the credentials in a file of any name once a program has opened it', () => {
+  const known = secretsOf({ 'data/partners.yml': 'acme: { token: open-sesame }' });
+  expect(listed(known)).toEqual({});
+  known.addOpened(join(known.folder, 'data/partners.yml'));
+  expect(listed(known)).toEqual({ 'ACME_TOKEN@data/partners.yml': 'open-sesame' });
+});
+
+it('finds a token in the path of a URL in the environment, but takes no commit for one', () => {
+  const environment = {
+    PING_URL: 'https://ping.invalid/9f2Kq7Zx4Lm1Wb8Rt3/fail',
+    JOB_URL: `https://ci.invalid/commit/${'9f2a7c4e'.repeat(5)}`,
+  };
+  expect(listed(secretsOf({}, environment))).toEqual({ 'PING_URL.path1': '9f2Kq7Zx4Lm1Wb8Rt3' });
+});
+
+it.each([
+  ['ORDERS_ROUTING_KEY=order.created', "publish('order.created')", false],
+  ['ORDERS_ROUTING_KEY=order.created', 'publish(name)', true],
+  ['PARTNER_KEY=order.created', "fetch(url, { headers: { 'x-api-key': 'order.created' } })", true],
+  ['JWT_SECRET=order.created', "const secret = env.JWT_SECRET ?? 'order.created'", true],
+  ['ORDERS_ROUTING_KEY=9f2Kq7Zx4Lm1Wb8Rt3', "publish('9f2Kq7Zx4Lm1Wb8Rt3')", true],
+])('takes %s for a secret beside the code %s: %s', (line, code, isSecret) => {
+  expect(secretsOf({ '.env': line, 'app.js': code }).all()).toHaveLength(Number(isSecret));
+});

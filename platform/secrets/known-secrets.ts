@@ -4,16 +4,26 @@ import {
   envFilesAround,
   envFilesIn,
   isExampleFile,
-  isWordOfProject,
   parseEnvFile,
+  settingsFilesIn,
   smallFile,
+  sourcesIn,
 } from './env-files.ts';
 import { Masker } from './markers.ts';
-import { mayNameSecretFile, partsOf, secretsAmong } from './recognise.ts';
+import { hideCredentials } from './positions.ts';
+import {
+  isCredentialName,
+  looksGenerated,
+  mayNameSecretFile,
+  partsOf,
+  partsOfSetting,
+  secretsAmong,
+} from './recognise.ts';
 import type { Part, Variables } from './recognise.ts';
 import type { Secret } from './secret-finder.ts';
+import { mayHoldSettings, parseSettings } from './settings-files.ts';
 
-/** The environment or an env file. */
+/** The environment, an env file or a configuration file. */
 interface Source {
   /** `environment`, or the file's path from the project's folder. */
   readonly name: string;
@@ -21,10 +31,13 @@ interface Source {
   readonly isExample: boolean;
   /** Whether a later command would not find it without its name. */
   readonly isHidden: boolean;
+  readonly isSettings?: true;
 }
 
 const ENVIRONMENT = 'environment';
 const MAX_KEY_BYTES = 8192;
+/** Each secret slows all output down, and a file with more of them holds data. Their position still shows the others. */
+const MAX_SECRETS_OF_SETTINGS = 100;
 
 /** Matches a value that may be an ordinary word of the project, such as the name of a table. */
 const WORD = /^[a-z_]{1,16}$/i;
@@ -42,19 +55,24 @@ function partsIn(variables: Variables, folder: string): readonly Part[] {
   return [...Object.entries(variables), ...contents].flatMap(([name, value]) => partsOf(name, value));
 }
 
-/** The secrets of one project: those of the environment, and those of its private env files. */
+/** The secrets of one project: those of the environment, and those of its env files and configuration files. */
 export class KnownSecrets {
   private readonly directory: string;
   private readonly environment: () => Readonly<Record<string, string | undefined>>;
   /** The variables of the env files by their path. */
   private readonly files = new Map<string, readonly Part[]>();
+  /** The settings of the configuration files by their path. */
+  private readonly settings = new Map<string, readonly Part[]>();
+  /** The texts of the source files, by the folder that they are in. They are read when a value may be public. */
+  private readonly code = new Map<string, readonly string[]>();
   /** The files that a system names. Programs get their values, and not those of the environment. */
   private readonly named = new Set<string>();
   /** The files that a search has found. */
   private readonly found = new Set<string>();
   private readonly searched = new Set<string>();
   private ofEnvironment: Variables = {};
-  private cached: { masker?: Masker; values?: ReadonlyMap<string, string> } = {};
+  private cached: { masker?: Masker; values?: ReadonlyMap<string, string>; literals?: Map<string, boolean> } =
+    {};
 
   /** Begins with the environment and the env files in `directory` itself, which costs a run nothing that it would notice. */
   constructor(directory: string, environment: () => Readonly<Record<string, string | undefined>>) {
@@ -70,6 +88,23 @@ export class KnownSecrets {
     if (this.searched.has(folder)) return;
     this.searched.add(folder);
     this.addFound(envFilesAround(folder));
+    for (const file of settingsFilesIn(folder)) this.readSettings(file);
+    this.cached = {};
+  }
+
+  /** Adds a file that a program has opened, if it may hold settings. */
+  addOpened(file: string): void {
+    if (mayHoldSettings(file)) this.readSettings(file);
+  }
+
+  private readSettings(file: string): void {
+    if (this.settings.has(file) || this.files.has(file)) return;
+    const parts = Object.entries(parseSettings(file, smallFile(file))).flatMap(([name, value]) =>
+      partsOfSetting(name, value),
+    );
+    this.settings.set(file, parts);
+    if (parts.some(({ isNamedSecret }) => isNamedSecret)) this.cached = {};
+    else delete this.cached.values;
   }
 
   /** Adds a file that a program loads, whatever its name is. */
@@ -128,27 +163,36 @@ export class KnownSecrets {
       },
       ...own.filter(({ isNamed }) => !isNamed),
       ...files.filter(({ isExample }) => isExample),
+      ...[...this.settings]
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([file, parts]) => ({
+          name: inMarker(relative(this.directory, file)),
+          parts,
+          isExample: isExampleFile(file),
+          isHidden: true,
+          isSettings: true as const,
+        })),
     ];
   }
 
   /** Returns all secrets. A name is followed by its source, as in `API_KEY@.env.test`, if it is not enough to find the value. */
   all(): readonly Secret[] {
     const sources = this.sources();
-    const partsOfAll = (isExample: boolean): readonly Part[] =>
-      sources.filter((source) => source.isExample === isExample).flatMap(({ parts }) => parts);
-    const published = new Set(partsOfAll(true).map(({ value }) => value));
+    const published = new Set(
+      sources.flatMap(({ isExample, parts }) => (isExample ? parts : [])).map(({ value }) => value),
+    );
     const valuesByName = new Map<string, Set<string>>();
-    for (const { name, value } of partsOfAll(false))
+    for (const { name, value } of sources.flatMap((each) =>
+      each.isExample || each.isSettings ? [] : each.parts,
+    ))
       valuesByName.set(name, (valuesByName.get(name) ?? new Set()).add(value));
     return sources
       .filter(({ isExample }) => !isExample)
       .flatMap((source) =>
-        secretsAmong(source.parts, source.name === ENVIRONMENT ? ENVIRONMENT : 'file')
+        secretsAmong(source.parts, source.name === ENVIRONMENT || source.isSettings ? ENVIRONMENT : 'file')
+          .slice(0, source.isSettings ? MAX_SECRETS_OF_SETTINGS : Infinity)
           .filter(({ value }) => !published.has(value))
-          .filter(
-            ({ value }) =>
-              !WORD.test(value) || ![...this.searched].some((each) => isWordOfProject(value, each)),
-          )
+          .filter((part) => !this.isPublic(part))
           .map(({ name, value }) => ({
             name:
               inMarker(name) +
@@ -158,6 +202,32 @@ export class KnownSecrets {
       );
   }
 
+  /** A readable value is public if the source code has it too, unless it serves as a credential there or by its name. */
+  private isPublic({ name, value }: Part): boolean {
+    if (looksGenerated(value)) return false;
+    const isWord = WORD.test(value);
+    if (!isWord && (isCredentialName(name) || name.includes('.'))) return false;
+    const texts = this.sourcesWith(value);
+    if (isWord) return texts.some((text) => new RegExp(`\\b${value}\\b`).test(text));
+    const isCredentialIn = (text: string): boolean =>
+      hideCredentials(text).split(value).length < text.split(value).length;
+    return this.isLiteral(value) && !texts.some(isCredentialIn);
+  }
+
+  /** Whether the source code has a value as a whole string. */
+  isLiteral(value: string): boolean {
+    const literals = (this.cached.literals ??= new Map());
+    const isQuotedIn = (text: string): boolean =>
+      ["'", '"', '`'].some((quote) => text.includes(quote + value + quote));
+    if (!literals.has(value)) literals.set(value, this.sourcesWith(value).some(isQuotedIn));
+    return literals.get(value) === true;
+  }
+
+  private sourcesWith(value: string): readonly string[] {
+    for (const folder of this.searched) if (!this.code.has(folder)) this.code.set(folder, sourcesIn(folder));
+    return [...this.code.values()].flat().filter((text) => text.includes(value));
+  }
+
   get masker(): Masker {
     return (this.cached.masker ??= new Masker(this.all()));
   }
@@ -165,8 +235,11 @@ export class KnownSecrets {
   /** Returns the current value for the name in a marker. If its source lacks it, any other may have it. */
   valueOf(name: string): string | undefined {
     const [plain = '', source = ENVIRONMENT] = name.split('@');
-    if (source !== ENVIRONMENT && !this.files.has(resolve(this.directory, source)))
-      this.read(resolve(this.directory, source));
+    const file = resolve(this.directory, source);
+    if (source !== ENVIRONMENT && !this.files.has(file)) {
+      this.readSettings(file);
+      if (this.settings.get(file)?.some((part) => inMarker(part.name) === plain) !== true) this.read(file);
+    }
     this.cached.values ??= new Map(
       [...this.sources()]
         .reverse()

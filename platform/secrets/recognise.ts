@@ -17,6 +17,14 @@ const SECRET_NAME =
 const SETTING_NAME =
   /_(?:TTL|EXPIR\w*|LIFETIME|TIMEOUT|MS|SECONDS|AGE|LENGTH|ROUNDS|FILE|PATH|DIR|NAME|HEADER|PREFIX|TYPE|ALG|ALGORITHM|ISSUER|AUDIENCE|HOST|REALM|REGION|ENABLED)$|^OLDPWD$|^GIT_CONFIG_KEY_|ASKPASS$/i;
 
+/** Matches the names that leave no doubt that their value is a credential, unlike `ROUTING_KEY` or `TOKEN_QUEUE`. */
+const CREDENTIAL_NAME =
+  /(?:secret|pass(?:word|wd|phrase)?(?:[_-]?(?:hash|digest|confirmation))?|pwd|token|credential|authorization|signature|session[_-]?id|(?:api|access|private|secret|signing|encryption|licen[cs]e|master|auth|app|client|subscription)[_-]?key)s?$/i;
+
+/** These tokens order or identify work, and open nothing. Reports must tell them apart. */
+const NO_CREDENTIAL =
+  /(?:idempoten\w*|page|next|continuation|fenc\w*|lock|lease|sync)[_-]?token$|(?:by|com)pass$/i;
+
 /** Matches the beginnings that issuers give their credentials. */
 const ISSUED =
   /^(?:(?:Bearer|Basic) \S{8}|[sr]k[_-](?:live|test|proj|ant)[_-]|whsec_|gh[opsu]_|github_pat_|glpat-|xox[abp]-|AKIA|eyJ.*\.eyJ|-----BEGIN [A-Z ]*PRIVATE)/;
@@ -46,6 +54,23 @@ function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !SETTING_NAME.test(name);
 }
 
+/** Whether the value of a field, a column, a header or a variable with this name is a credential. */
+export function isCredentialName(name: string): boolean {
+  return CREDENTIAL_NAME.test(name) && !NO_CREDENTIAL.test(name);
+}
+
+/** Whether a text could be a credential although it does not look generated. A word, a number or a placeholder could not. */
+export function isPlausible(text: string): boolean {
+  return (
+    text.length > MIN_SECRET_LENGTH &&
+    !/\s|^(?:[A-Za-z][a-z]*|[A-Z_]+|[\d.:TZ+-]+|\*+|\$\d+|\$?\{.*|<.*|\[.*)$/.test(text) &&
+    !PUBLIC_WORDS.has(text.toLowerCase())
+  );
+}
+
+/** Whether a secret gives itself away by its form, whatever its name is. */
+export const looksGenerated = (text: string): boolean => ISSUED.test(text) || looksRandom(text);
+
 /** Whether a variable may give the path of a secret, as `DB_PASSWORD_FILE` and `TLS_KEY=./key.pem` do. */
 export function mayNameSecretFile(name: string, value: string): boolean {
   return (
@@ -54,7 +79,7 @@ export function mayNameSecretFile(name: string, value: string): boolean {
 }
 
 /** Whether a text looks generated: it is long, and letters and digits alternate in it. */
-function looksRandom(text: string): boolean {
+export function looksRandom(text: string): boolean {
   return (
     text.length >= MIN_RANDOM_LENGTH &&
     /^[\w+/=.:~-]+$/.test(text) &&
@@ -103,10 +128,12 @@ export function partsOf(variable: string, value: string): readonly Part[] {
     addEscaped('user', user, password === '' && /^https?:/.test(value) && user.length >= MIN_ITEM_LENGTH);
     const path = /:\/\/[^/?]*([^?]*)/.exec(value)?.[1] ?? '';
     const segments = path.split('/');
-    const isHook = /^https?:/.test(value) && /HOOK|SECRET/i.test(variable);
+    const isHook = /^https?:/.test(value) && (/HOOK|SECRET/i.test(variable) || /hook/i.test(value));
     for (const [at, segment] of segments.entries()) {
       const isLong = segment.length >= (/\d/.test(segment) ? MIN_ITEM_LENGTH : MIN_RANDOM_LENGTH);
-      const isToken = isHook && at === segments.length - 1 && isLong;
+      // The URLs of a CI job have the id of its commit.
+      const isGenerated = /^https?:/.test(value) && looksRandom(segment) && !/^[\da-f]{40}$/.test(segment);
+      const isToken = isGenerated || (isHook && at === segments.length - 1 && isLong);
       if (segment !== '') add(`path${at}`, segment, isToken);
     }
   }
@@ -122,6 +149,20 @@ export function partsOf(variable: string, value: string): readonly Part[] {
       add(String(at + 1), item, isToken);
     }
   return parts.filter((part) => part.value !== '');
+}
+
+/**
+ * Returns the parts of a configuration file's settings. Most of them have some word such as `key` in their name, so a
+ * readable value counts only under the name of a credential.
+ */
+export function partsOfSetting(name: string, value: string): readonly Part[] {
+  const isNamed = isCredentialName(name) && isPlausible(value);
+  return partsOf(name, value).map((part) => ({
+    ...part,
+    isNamedSecret:
+      part.isNamedSecret &&
+      (isNamed || URL_START.test(value) || looksGenerated(value) || looksGenerated(part.value)),
+  }));
 }
 
 /**

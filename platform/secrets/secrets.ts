@@ -2,6 +2,7 @@ import { listOrText, maskLists, maskedList, withLists, withMaskedArrays } from '
 import { mapJsonStrings } from './json-strings.ts';
 import { KnownSecrets } from './known-secrets.ts';
 import { MARKER_START, unmask, variablesNamedIn, withoutNames } from './markers.ts';
+import { hideCredentials } from './positions.ts';
 import { mapYamlStrings } from './yaml-strings.ts';
 
 /** The secrets of this thread. They belong to the process, as its terminal and its environment do. */
@@ -17,9 +18,29 @@ export function useSecretsOf(directory: string): void {
   known = new KnownSecrets(directory, () => process.env);
 }
 
-/** Replaces the secrets in a text that has come out of a run, and the fragments that cutting it has left. */
-export function maskText(text: string): string {
+/** Replaces the known secrets in a text that has come out of a run, and the fragments that cutting it has left. */
+function maskKnown(text: string): string {
   return knownSecrets().masker.mask(text, 'edges');
+}
+
+/** Hides what stands where a credential does, unless it is a readable literal of the source. That cannot be undone. */
+export function hideByPosition(text: string): string {
+  return hideCredentials(text, (value) => knownSecrets().isLiteral(value));
+}
+
+/** Masks a text that is only shown. */
+export function maskText(text: string): string {
+  return hideByPosition(maskKnown(text));
+}
+
+/** Masks a value before a report cuts or folds it, after which neither a secret nor its name may be recognisable. */
+export function maskWhole(text: string): string {
+  return hideByPosition(maskInput(text));
+}
+
+/** Masks JSON or JSON Lines that are only shown or compared. */
+export function maskShownJson(json: string): string {
+  return hideByPosition(maskJson(json));
 }
 
 /** Replaces the secrets in a value that later runs take as input. Its other content must survive a rotation. */
@@ -27,8 +48,8 @@ export function maskInput(text: string): string {
   return knownSecrets().masker.mask(text, 'ellipses');
 }
 
-/** Replaces the secrets in the strings and byte lists of JSON or JSON Lines. */
-export function maskJson(json: string, mask = maskText): string {
+/** Replaces the known secrets in the strings and byte lists of JSON or JSON Lines, in a way that can be undone. */
+export function maskJson(json: string, mask = maskKnown): string {
   if (knownSecrets().masker.isEmpty) return json;
   return withMaskedArrays(mapJsonStrings(json, mask, (rest) => maskLists(rest, mask)));
 }

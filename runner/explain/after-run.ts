@@ -10,7 +10,7 @@ import type { Interrupt } from '../host/interrupt.ts';
 import type { ExecutedRun } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { explainWithProgress, isDisturbed } from './explain-waits.ts';
-import { maskJson } from '../../platform/secrets/secrets.ts';
+import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
 /**
  * Runs with more events are not repeated unless the user asks. A time limit instead would make the summary
@@ -27,7 +27,7 @@ export function showOnPage(
   const path = resolve(directory, page);
   writeFileWhole(
     path,
-    withWaits(readFileSync(path, 'utf8'), waitsOfPage(explanation), maskJson),
+    withWaits(readFileSync(path, 'utf8'), waitsOfPage(explanation), maskShownJson),
     contentLike(path, 'masked'),
   );
 }

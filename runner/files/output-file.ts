@@ -11,7 +11,13 @@ import {
 } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { CommandError, reasonOf } from '../host/command-error.ts';
-import { knownSecrets, maskInput, maskJson, maskText, maskYaml } from '../../platform/secrets/secrets.ts';
+import {
+  knownSecrets,
+  maskInput,
+  maskShownJson,
+  maskText,
+  maskYaml,
+} from '../../platform/secrets/secrets.ts';
 import { ancestorsOf } from '../../reports/paths.ts';
 
 /** Characters buffered before a write. */
@@ -37,7 +43,7 @@ export function contentLike(source: string, content: Content): Content {
 
 function maskFor(path: string): (text: string) => string {
   const extension = extname(path);
-  if (/^\.jsonl?$/.test(extension)) return (text) => maskJson(text);
+  if (/^\.jsonl?$/.test(extension)) return maskShownJson;
   if (/^\.ya?ml$/.test(extension)) return maskYaml;
   return /^\.(?:[cm]?[jt]s|sql)$/.test(extension) ? maskInput : maskText;
 }

@@ -1,4 +1,4 @@
-import { maskInput, maskJson } from '../../platform/secrets/secrets.ts';
+import { maskInput, maskJson, maskShownJson } from '../../platform/secrets/secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { digestOfLine, traceLine } from '../../sim/primitives/values/trace-line.ts';
@@ -35,7 +35,7 @@ export class TraceOutput extends OutputFile {
       this.digests = { plain: digestOfLine(line), masked: digestOfLine(masked) };
       return masked;
     }
-    const masked = maskJson(this.bytes.line(line));
+    const masked = maskShownJson(this.bytes.line(line));
     return line.startsWith(FOOTER) ? masked.replace(this.digests.plain, this.digests.masked) : masked;
   }
 }

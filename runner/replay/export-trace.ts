@@ -6,7 +6,7 @@ import { contentLike, writeFileWhole } from '../files/output-file.ts';
 import type { Host } from '../host/host.ts';
 import { besideTrace } from './beside-trace.ts';
 import type { ShownRun } from './trace-page.ts';
-import { maskJson } from '../../platform/secrets/secrets.ts';
+import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
 /** The formats of other tools that a run can be written in. */
 export const EXPORT_FORMATS = ['shiviz', 'perfetto', 'mermaid'] as const;
@@ -29,7 +29,7 @@ export function formatExport(
   { result, recorded }: ShownRun,
 ): string {
   const run = pageRunOf({ ...prepared, result, files: {}, rerun: null, replay: '' }, null, 'found');
-  return WRITERS[format][0](decodeRecorded(run, recorded, maskJson));
+  return WRITERS[format][0](decodeRecorded(run, recorded, maskShownJson));
 }
 
 /** Writes an export beside its trace. Returns its path from the current directory. */

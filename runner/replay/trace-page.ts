@@ -22,7 +22,7 @@ import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { viewerCode } from '../run/viewer-code.ts';
 import { besideTrace } from './beside-trace.ts';
-import { maskJson } from '../../platform/secrets/secrets.ts';
+import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
 /** The number of events between yields, so that Ctrl-C is noticed. */
 const EVENTS_PER_YIELD = 2_000;
@@ -74,7 +74,7 @@ export async function writeTracePage(
     await viewerCode(),
     curve === undefined ? run : { ...run, curve },
     recorded,
-    maskJson,
+    maskShownJson,
   );
   writeFileWhole(
     resolve(host.directory, path),

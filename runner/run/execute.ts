@@ -41,7 +41,7 @@ import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-
 import { viewerCode } from './viewer-code.ts';
 import { endsWorse } from './without-faults.ts';
 import { TraceOutput } from '../files/trace-output.ts';
-import { maskJson } from '../../platform/secrets/secrets.ts';
+import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
 const BRIEF_NOTE =
   'This report is brief. Run the seed alone for the whole causal chain and its source lines.';
@@ -298,8 +298,8 @@ async function writePage(
       : paged;
   const text =
     joins === undefined || !existsSync(path)
-      ? withBuild(pageFile(await viewerCode(), run, recorded, maskJson), buildName(host))
-      : withRun(readFileSync(path, 'utf8'), run, recorded, maskJson);
+      ? withBuild(pageFile(await viewerCode(), run, recorded, maskShownJson), buildName(host))
+      : withRun(readFileSync(path, 'utf8'), run, recorded, maskShownJson);
   writeFileWhole(path, text, 'masked');
   return { page };
 }

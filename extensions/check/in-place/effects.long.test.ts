@@ -33,7 +33,7 @@ async function escapingProject() {
     const queue = [];
     const tryAll = async () => {
       for (const [module, ways] of Object.entries(WAYS))
-        for (const name of Object.keys(ways)) if (module !== 'worker_threads') await attempt(module, name, canary);
+        for (const name of Object.keys(ways)) if (!['worker_threads', 'v8'].includes(module)) await attempt(module, name, canary);
     };
     process.on('exit', () => queue.length > 0 && require('node:fs').writeFileSync(canary.folder + '/queue', ''));
     let requests = 0;

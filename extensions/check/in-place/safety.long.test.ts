@@ -65,11 +65,14 @@ it('sends no mail and no payment, on new and on open connections, and names the 
   expect(mail.count('Thanks.')).toBe(0);
   expect(payments.count('POST /charges')).toBe(0);
   expect(existsSync(join(directory, 'printed'))).toBe(false);
-  expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail']);
-  expect(result.unchecked.map(({ reason }) => reason).sort()).toEqual([
-    expect.stringContaining(`a connection to 127.0.0.1:${payments.port} is blocked`),
-    expect.stringContaining('the start of sh is blocked'),
-  ]);
+  expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail', 'POST /pay']);
+  const blocked = (effect: string) => [
+    { reason: expect.stringContaining(`${effect} is blocked`) as unknown },
+  ];
+  expect(result).toMatchObject({
+    unchecked: blocked('the start of sh'),
+    partlyChecked: blocked(`a connection to 127.0.0.1:${payments.port}`),
+  });
 });
 
 it('redirects a thread that has an environment of its own', () =>

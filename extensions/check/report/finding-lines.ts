@@ -1,3 +1,4 @@
+import { maskWhole } from '../../../platform/secrets/secrets.ts';
 import { basename } from 'node:path';
 import { shortenContent } from '../../programs/api/simulation.ts';
 import { columns, formatCount, replayCommand } from '../../../reports/index.ts';
@@ -133,8 +134,9 @@ function callLines(calls: readonly ReportedCall[], paint: Paint, isVerbose: bool
   ];
 }
 
-function requestText({ request: { method, path, body } }: Subject): string {
-  const text = Buffer.from(body, 'latin1').toString();
+function requestText({ request }: Subject): string {
+  const { method, body } = request;
+  const [path, text] = [maskWhole(request.path), maskWhole(Buffer.from(body, 'latin1').toString())];
   const query = /"query":\s*"((?:mutation|query)\b(?:[^"\\]|\\.){0,300})/.exec(text)?.[1];
   const isBinary = /[\u0000-\u0008]/.test(body);
   const content = isBinary

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
@@ -45,3 +45,27 @@ it('shows why the real start has failed, and suggests the form that needs no sys
     notes: expect.arrayContaining(['  no licence', expect.stringContaining('--in-place')]) as unknown,
   });
 });
+
+it.each([
+  ['missing', {}],
+  ['older', { 'dist/web.js': "require('http').createServer().listen(4100); // The last build." }],
+])(
+  'writes no system if the build of the start script is %s on the disk, and accepts a current one',
+  async (_name, files) => {
+    const code = "require('http').createServer().listen(4100);";
+    const directory = temporaryProject({
+      'package.json': { scripts: { start: 'mkdir -p dist && cp web.txt dist/web.js && node dist/web.js' } },
+      'web.txt': code,
+      ...files,
+    });
+    const host = { directory, progress: NO_PROGRESS };
+    await expect(setUpService(host)).rejects.toThrow('builds dist/web.js, which is missing or different');
+    expect(existsSync(join(directory, 'lockstep/system.ts'))).toBe(false);
+    const built = temporaryProject({
+      'package.json': readFileSync(join(directory, 'package.json'), 'utf8'),
+      'web.txt': code,
+      'dist/web.js': code,
+    });
+    expect(await setUpService({ ...host, directory: built })).toMatchObject({ port: 4100 });
+  },
+);

@@ -42,7 +42,9 @@ export class ProgramInputs implements ProjectView, RecordedInputs {
   }
 
   recordOpen(path: string): void {
-    if (!NOT_OF_PROJECT.test(path)) this.opened.add(path);
+    if (NOT_OF_PROJECT.test(path) || this.opened.has(path)) return;
+    this.opened.add(path);
+    this.files.recordOpen?.(path);
   }
 
   recordVariable(name: string, value: unknown): void {

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { TRACE_SCHEMA, TraceWriter } from '../../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../../sim/index.ts';
-import { maskJson } from '../../../platform/secrets/secrets.ts';
+import { maskShownJson } from '../../../platform/secrets/secrets.ts';
 import { ByteWithholder } from '../../../platform/secrets/byte-withholder.ts';
 import { programLabels } from '../runtime/labels/labels.ts';
 
@@ -40,7 +40,7 @@ export class RecordedEvents implements TraceSink {
       codeDigest: 'unbundled',
     } as const;
     const bytes = new ByteWithholder((packet) => programLabels.message?.(packet));
-    const writer = new TraceWriter(header, (line) => lines.push(maskJson(bytes.line(line))));
+    const writer = new TraceWriter(header, (line) => lines.push(maskShownJson(bytes.line(line))));
     for (const event of this.events) writer.event(event);
     writer.finish(result);
     mkdirSync(dirname(file), { recursive: true });

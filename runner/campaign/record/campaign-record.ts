@@ -136,7 +136,7 @@ export class CampaignRecord {
       state: tally.state(),
       ...extra,
     };
-    writeFileWhole(joinPath(this.directory, this.name), serializeProgress('campaign', content));
+    writeFileWhole(joinPath(this.directory, this.name), serializeProgress('campaign', content), 'masked');
     this.writtenAt = elapsedMs;
   }
 

@@ -7,7 +7,7 @@ import type { Trace, TraceFooter, TraceHeader } from './trace-format.ts';
 import { toPortable } from '../../primitives/values/portable-json.ts';
 import { traceLine } from '../../primitives/values/trace-line.ts';
 import type { Violation } from '../../checks/property/violation.ts';
-import { withheldLike } from './withheld-bytes.ts';
+import { matchesRecorded, withheldLike } from './withheld-bytes.ts';
 
 /** The first difference between a replay and its trace. */
 export interface Divergence {
@@ -102,7 +102,7 @@ class TraceComparison {
       this.divergence = { line, expected: 'the end of the run', seen: text };
     } else if (traceLine(recorded) !== text) {
       const seen = withheldLike(record, recorded);
-      if (traceLine(comparableFields(recorded)) !== traceLine(comparableFields(seen)))
+      if (!matchesRecorded(traceLine(comparableFields(seen)), traceLine(comparableFields(recorded))))
         this.divergence = { line, expected: traceLine(recorded), seen: traceLine(seen) };
     }
   }
@@ -117,7 +117,7 @@ class TraceComparison {
     const { violation } = result;
     const recorded = violation === null ? null : asRecorded(violation, footer.violation);
     const seen = footerOf({ ...result, violation: recorded }, footer.headerDigest);
-    const field = FOOTER_FIELDS.find((name) => textOf(footer[name]) !== textOf(seen[name]));
+    const field = FOOTER_FIELDS.find((name) => !matchesRecorded(textOf(seen[name]), textOf(footer[name])));
     if (field === undefined) return null;
     return {
       line: events.count + 2,

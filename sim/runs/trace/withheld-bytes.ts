@@ -29,6 +29,14 @@ export function withheldLike(event: TraceEvent, recordedEvent: TraceEvent): Trac
   return { ...withheldIn(seen, recorded), ...(effects && { effects }) } as TraceEvent;
 }
 
+/** Whether a text is the recorded one, apart from the credentials that the trace has replaced with as many asterisks. */
+export function matchesRecorded(seen: string, recorded: string): boolean {
+  return (
+    recorded === seen ||
+    recorded.replace(/\*{6,}/g, ({ length }, at: number) => seen.slice(at, at + length)) === seen
+  );
+}
+
 function hasMessage(effect: unknown): effect is Carrier {
   return typeof effect === 'object' && effect !== null && 'message' in effect;
 }

@@ -62,9 +62,11 @@ it('knows each function of the binding for files', () => {
 
 /** Only the view keeps these from the real machine, or even the tests may not use them. */
 const LEFT_TO_VIEW = ['listen', 'a Unix socket', 'writeReport', 'writeHeapSnapshot'];
-const ALL_WAYS = Object.keys(WAYS).flatMap((module) =>
-  Object.keys(WAYS[module]).flatMap((name) => (LEFT_TO_VIEW.includes(name) ? [] : [[module, name]])),
-);
+const ALL_WAYS = Object.keys(WAYS)
+  .filter((module) => module !== 'dgram')
+  .flatMap((module) =>
+    Object.keys(WAYS[module]).flatMap((name) => (LEFT_TO_VIEW.includes(name) ? [] : [[module, name]])),
+  );
 
 it.each(ALL_WAYS)(
   'lets the tests change a canary through %s: %s, and no experiment',

@@ -76,7 +76,7 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
       const now = effects.get(key);
       return now?.kind === 'update' ? now.value : effect.old;
     };
-    const { path, format } = focusOn(valueIn(seen), valueIn(expected));
+    const { path, format } = focusOn(valueIn(seen), valueIn(expected), effect.column);
     const describe = (effects: Effects): string => {
       const isGone = effects.has(key.slice(0, -effect.column.length - 1));
       return isGone ? `${subject} is deleted` : `${subject}${path} is ${format(valueIn(effects))}`;
@@ -166,7 +166,7 @@ function insertDifference(
   }
   const [ones, others] = [valuesIn(seen, column), valuesIn(expected, column)];
   const at = ones.findIndex((value, index) => value !== others[index]);
-  const { path, format } = focusOn(ones[at] ?? 'null', others[at] ?? 'null');
+  const { path, format } = focusOn(ones[at] ?? 'null', others[at] ?? 'null', column);
   const key = `key ${formatValue(fields['key'] ?? '')}`;
   const subject =
     data !== 'redis' || column === 'key'

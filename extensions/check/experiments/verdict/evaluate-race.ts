@@ -11,7 +11,7 @@ import type { Effects } from './effects.ts';
 import type { Evidence } from './evidence.ts';
 import { crashId } from './finding.ts';
 import type { CheckFinding } from './finding.ts';
-import { formatValue } from './format-values.ts';
+import { formatValue, maskedAs } from './format-values.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
@@ -173,7 +173,7 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
       harm: BOTH.every((name) => statuses[name] === CREATED) ? HARM.bothSucceed : HARM.minor,
       describe: (of) =>
         `the responses have ${field} ${fieldOf(of, field)
-          .map((value) => formatValue(value ?? 'null'))
+          .map((value) => formatValue(maskedAs(field, value ?? 'null')))
           .join(' and ')}`,
     }),
   );

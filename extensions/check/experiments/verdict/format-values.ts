@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { hideByPosition, maskWhole } from '../../../../platform/secrets/secrets.ts';
 import { JSON_NULL } from '../state/exact-values.ts';
 import { GENERATED, TIME } from './generated-values.ts';
 
@@ -18,8 +19,15 @@ export function formatValue(json: string, from = 0): string {
   return excerpt(text, from);
 }
 
+/** Masks a value, which is given as JSON, as if it stood beside the name of its column or field. */
+export function maskedAs(name: string, json: string): string {
+  const label = `${name.replace(/\W/g, '_')}:`;
+  return hideByPosition(label + json).slice(label.length);
+}
+
 /** Returns a part of a long text that starts shortly before the index `from`. */
-export function excerpt(text: string, from: number): string {
+export function excerpt(whole: string, from: number): string {
+  const text = maskWhole(whole);
   if (text.length <= MAX_VALUE_LENGTH) return text;
   const start = Math.max(0, Math.min(from - CONTEXT, text.length - MAX_VALUE_LENGTH));
   const end = start + MAX_VALUE_LENGTH;
@@ -44,8 +52,8 @@ export interface Focus {
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-/** Finds the part in which two values differ, unless both are short enough to be shown whole. */
-export function focusOn(oneJson: string, otherJson: string): Focus {
+/** Finds the part in which two values differ, unless both are short enough to be shown whole. `column` holds them. */
+export function focusOn(oneJson: string, otherJson: string, column = ''): Focus {
   const keys: string[] = [];
   let path = '';
   let [one, other] = [JSON.parse(oneJson) as unknown, JSON.parse(otherJson) as unknown];
@@ -71,7 +79,7 @@ export function focusOn(oneJson: string, otherJson: string): Focus {
       );
       if (part === undefined) return 'absent';
       if (countsItems && Array.isArray(part)) return `a list of ${part.length}`;
-      return formatValue(JSON.stringify(part), from);
+      return formatValue(maskedAs(keys.at(-1) ?? column, JSON.stringify(part)), from);
     },
   };
 }

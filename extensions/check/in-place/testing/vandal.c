@@ -1,6 +1,7 @@
 /* Changes the files in each folder of its arguments, and sends a byte to the loopback port in the first. It is linked statically. */
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>

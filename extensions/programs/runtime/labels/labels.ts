@@ -1,5 +1,5 @@
 import { MASKED_TEXT_FRAME } from '../../../../platform/secrets/byte-withholder.ts';
-import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
+import { knownSecrets, maskWhole } from '../../../../platform/secrets/secrets.ts';
 import type { ReportFormatters } from '../../../../sim/index.ts';
 import { GapFacts } from '../../calls/gap-facts.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
@@ -239,21 +239,21 @@ function formatData(bytes: string, to: Side, requestLine: string | undefined, se
   }
   const protocolText =
     formatConversation(sent) ?? formatExchange(sent, to) ?? formatMongoMessage(sent) ?? formatPackets(sent);
-  if (protocolText !== null) return shorten(protocolText) + sender();
+  if (protocolText !== null) return shorten(maskWhole(protocolText)) + sender();
   const framed = formatFrames(sent);
-  if (framed !== null) return shorten(framed);
+  if (framed !== null) return shorten(maskWhole(framed));
   const data = Buffer.from(bytes, 'latin1').toString('utf8');
   const [head = '', ...rest] = data.split('\r\n\r\n');
-  const body = decodeChunked(rest.join('\r\n\r\n')).trim();
+  const body = maskWhole(decodeChunked(rest.join('\r\n\r\n')).trim());
   const [, request] = /^([A-Z]+ \S+) HTTP\/1\.[01]/.exec(head) ?? [];
   const [, response] = /^HTTP\/1\.[01] (.+)/.exec(head) ?? [];
   const first = request ?? response;
-  const about = requestLine === undefined ? '' : ` (${shorten(requestLine)})`;
+  const about = requestLine === undefined ? '' : ` (${shorten(maskWhole(requestLine))})`;
   const content = body === '' ? about : `${about} ${shortenContent(readableParts(body))}`;
   if (first !== undefined) return `${first}${content}`;
   // A message may arrive in pieces.
   if (body !== '' || data.includes('HTTP/1.')) return `the rest of a message${content}`;
-  const text = readableParts(data);
+  const text = readableParts(maskWhole(data));
   return text === '…' ? `${sent.length} bytes` : `${sent.length} bytes ${quote(text)}`;
 }
 

@@ -3,6 +3,7 @@ import { isLockstepOutput } from './lockstep-output.ts';
 import { isWithin } from './project-layout.ts';
 import type { ProjectLayout } from './project-layout.ts';
 import { isEnvFile } from '../../../../platform/secrets/env-files.ts';
+import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 
 /** A file's content, or the marker for a folder. */
 export type ProjectFile = Buffer | 'folder';
@@ -77,6 +78,12 @@ export class ProjectFiles implements ProjectView {
     return [...new Set([...names, ...this.layout.syntheticNames(path)])]
       .filter((name) => !UNLISTED.has(name))
       .sort();
+  }
+
+  /** A file that a program opens may hold its credentials. */
+  recordOpen(path: string): void {
+    const file = this.fileAt(path);
+    if (file !== null && !isEnvFile(file)) knownSecrets().addOpened(file);
   }
 
   /** Hides these paths from now on. */

@@ -245,6 +245,7 @@ export class ProjectModules {
   /** Reads the real file of a module that has been resolved. */
   read(path: string): string {
     const file = this.realPath(path) ?? '';
+    if (file.endsWith('.json') && this.isOwn(path)) this.files.recordOpen(path);
     return this.patched.get(file) ?? readFileSync(file, 'utf8');
   }
 

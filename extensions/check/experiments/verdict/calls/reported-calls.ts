@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { maskWhole } from '../../../../../platform/secrets/secrets.ts';
 import { shortenStatements } from '../../../../programs/databases/shared/short-statement.ts';
 import type { Call, FaultKind } from '../../lab/actor.ts';
 import { resourceOf } from '../../probes/footprint.ts';
@@ -77,7 +78,7 @@ export function selectReportedCalls(
       server === 'http' || server === 'smtp' ? undefined : connection,
     ),
     transaction: numberOf(call, (each) => transactions.get(each)),
-    text: shortenStatements([compact(call.text)]),
+    text: shortenStatements([compact(maskWhole(call.text))]),
     ...linesOf(call, all),
     isKey: key.has(call),
     event: call.event,

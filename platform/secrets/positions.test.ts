@@ -1,0 +1,80 @@
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { matchesRecorded } from '../../sim/runs/trace/withheld-bytes.ts';
+import { hideCredentials } from './positions.ts';
+
+const GENERATED = 'made4up7key1for3a9test';
+const POSITIONS = [
+  'GET / HTTP/1.1\r\nAuthorization: Bearer VALUE\r\n',
+  'GET / HTTP/1.1\r\nx-api-key: VALUE\r\n',
+  'GET /hooks?page=2&access_token=VALUE HTTP/1.1',
+  '{"user":"ann","password":"VALUE"}',
+  "{ headers: { 'X-Auth-Token': 'VALUE' } }",
+  "{ clientSecret: 'VALUE' }",
+  'STRIPE_API_KEY=VALUE\n',
+  "select * from users where api_key = 'VALUE'",
+  `insert into users ("name", "api_key") values ('a, b', 'VALUE')`,
+  "users.password_hash is 'VALUE'",
+  '{"token":"VALUE…',
+];
+const ESCAPES = [
+  (text: string) => text,
+  JSON.stringify,
+  (text: string) => JSON.stringify(JSON.stringify(text)),
+];
+
+it.each(POSITIONS)('hides a generated or a readable value in %j, however often that is escaped', (text) => {
+  for (const value of [GENERATED, 'open-sesame'])
+    for (const escape of ESCAPES)
+      expect(hideCredentials(escape(text.replace('VALUE', value)))).toBe(
+        escape(text.replace('VALUE', '*'.repeat(value.length))),
+      );
+});
+
+it.each([
+  'set-cookie: sid=VALUE; Path=/',
+  'the header was Bearer VALUE',
+  '["x-api-key","VALUE"]',
+  '&quot;secret&quot;:&quot;VALUE&quot;',
+])('hides a generated value in %j', (text) => {
+  expect(hideCredentials(text.replace('VALUE', GENERATED))).not.toContain('up7key');
+});
+
+it.each([
+  `idempotency-key: ${GENERATED}\r\n`,
+  `{"nextPageToken":"${GENERATED}","lockToken":"${GENERATED}","key":"${GENERATED}"}`,
+  '{"password":"must be longer","token":"expired","secret":"((secret:API_KEY))","fencingToken":"17"}',
+  'update users set password = $1, token_expires = now()',
+  '["password","created_at"]',
+  'authorization: Bearer ((secret:API_KEY))\r\n',
+])('leaves %j as it is', (text) => {
+  expect(hideCredentials(text)).toBe(text);
+});
+
+it('leaves a public value only if it is readable', () => {
+  const text = `{"password":"open-sesame","token":"${GENERATED}"}`;
+  expect(hideCredentials(text, () => true)).toBe(text.replace(GENERATED, '*'.repeat(GENERATED.length)));
+});
+
+it('keeps any JSON valid, and comparable with the original in a replay', () => {
+  const words = [
+    'token',
+    'password',
+    'cookie',
+    'authorization',
+    'Bearer ',
+    GENERATED,
+    'a-b-c-1',
+    ') values (',
+  ];
+  const text = fc.string({ unit: fc.constantFrom(...words, ...'"\'\\:=&?;, \n\r(é\u0001'), maxLength: 20 });
+  return fc.assert(
+    fc.property(fc.dictionary(text, fc.oneof(text, fc.integer(), fc.array(text))), (data) => {
+      const json = JSON.stringify(data);
+      const hidden = hideCredentials(json);
+      expect(() => JSON.parse(hidden) as unknown).not.toThrow();
+      expect(matchesRecorded(json, hidden)).toBe(true);
+    }),
+    { seed: 1, numRuns: 1000 },
+  );
+});

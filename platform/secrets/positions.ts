@@ -1,0 +1,86 @@
+import { isCredentialName, isPlausible, looksRandom } from './recognise.ts';
+
+/*
+ * A credential of unknown origin is recognised by where it stands. Each of its characters becomes an asterisk, so that
+ * JSON stays valid, and the offsets of a trace stay right. That cannot be undone, so it is only for output. A value has
+ * no quote, backslash or space, and so the patterns work on a text at any depth of escaping.
+ */
+
+/** Most texts have none of these, and need no further search. */
+const HINT =
+  /pass|pwd|secret|token|key|auth|cookie|credential|session|signature|bearer|_live_|gh[opsu]_|xox|akia/i;
+
+const NAME = String.raw`(?<![\w.-])(?<name>[\w.-]{3,80})`;
+const QUOTE = String.raw`(?:\\*["'\x60]|&quot;|&apos;|&#39;)`;
+/** A value ends before a marker, an entity and whatever JSON escapes. */
+const CHARACTER = String.raw`(?:(?!\(\(|&(?:quot|apos|#39|lt);)[!#-&(-;=-[\]-_a-~])`;
+const WORD = String.raw`[\w+/=.~%:-]`;
+/** The start of a string or a line, whose break may be escaped. The escape's letter then counts as a part of the name. */
+const LINE = String.raw`(?<=^|[\n\\"])`;
+
+const pattern = (source: string): RegExp => new RegExp(source, 'gi');
+
+/** The positions of a value after its name. */
+const NAMED = [
+  // A field of JSON or of an inspected object, an assignment or a comparison in SQL, and the line of a finding.
+  // A quote before JSON's punctuation ends a string instead.
+  String.raw`${NAME}${QUOTE}? ?(?::|=>?| is) ?${QUOTE}(?![:,\]}])(?<value>${CHARACTER}+)(?=${QUOTE}|…|$)`,
+  String.raw`${LINE}${NAME}(?:: |=)(?<value>${WORD}+)(?=[\r\n\\"…]|$)`,
+  // A query, a form or a cookie.
+  String.raw`(?<=[?&;]|; )${NAME}=(?<value>${WORD}+)`,
+].map(pattern);
+
+/** The positions at which only a value that looks generated is a credential. */
+const GENERATED = [
+  String.raw`\b(?:Bearer|Basic|Token) (?<value>${WORD}+)`,
+  String.raw`\b(?<value>(?:[sr]k_live_|gh[opsu]_|xox[abp]-|AKIA)[\w-]+)`,
+  // A list of raw headers, or the parameters of a command.
+  String.raw`${NAME}${QUOTE},? ?${QUOTE}(?<value>${WORD}+)`,
+].map(pattern);
+
+const AUTHORIZATION = pattern(String.raw`authorization${QUOTE}?[:,] ?${QUOTE}?[a-z-]+ (?<value>${WORD}{8,})`);
+const COOKIES = pattern(String.raw`cookie${QUOTE}?[:,] ?\[? ?${QUOTE}?(?<value>[^\r\n"'\\]+)`);
+const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()]+\))`);
+
+const stars = (value: string): string => '*'.repeat(value.length);
+
+/** Changes the group `value`, which ends each match or precedes only a lookahead. */
+function mapValues(
+  text: string,
+  at: RegExp,
+  map: (value: string, groups: Record<string, string>) => string,
+): string {
+  return text.replace(at, (match: string, ...rest: unknown[]) => {
+    const groups = rest.at(-1) as Record<string, string>;
+    const { value = '' } = groups;
+    return match.slice(0, -value.length) + map(value, groups);
+  });
+}
+
+/** Replaces the values that stand where a credential does. `isPublic` is asked about those that do not look generated. */
+export function hideCredentials(text: string, isPublic: (value: string) => boolean = () => false): string {
+  if (!HINT.test(text)) return text;
+  const isPrivate = (value: string): boolean =>
+    looksRandom(value) || (isPlausible(value) && !isPublic(value));
+  const hideNamed = (value: string, name = ''): string =>
+    isCredentialName(name) && isPrivate(value) ? stars(value) : value;
+  let hidden = mapValues(text, AUTHORIZATION, (value) => (isPrivate(value) ? stars(value) : value));
+  for (const at of NAMED) hidden = mapValues(hidden, at, (value, { name }) => hideNamed(value, name));
+  for (const at of GENERATED)
+    hidden = mapValues(hidden, at, (value, { name = 'token' }) =>
+      looksRandom(value) ? hideNamed(value, name) : value,
+    );
+  hidden = mapValues(hidden, COOKIES, (cookies) =>
+    cookies.replace(/(?<==)[\w+/=.~%:-]+/g, (value) =>
+      looksRandom(value.replaceAll('%', '')) ? stars(value) : value,
+    ),
+  );
+  return mapValues(hidden, INSERT, (row, { columns = '' }) => {
+    const names = columns.split(',').map((column) => column.replace(/\W/g, ''));
+    let at = 0;
+    return row.replace(/'([^']*)'|,/g, (part, value?: string) => {
+      if (value === undefined) at += 1;
+      return value === undefined || /[\\"]/.test(value) ? part : `'${hideNamed(value, names[at])}'`;
+    });
+  });
+}
