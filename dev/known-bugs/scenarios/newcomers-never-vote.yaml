@@ -1,0 +1,1004 @@
+name: newcomers-never-vote
+summary: a known bug
+seed: 1
+system: controllers
+cluster: { nodes: 3 }
+network: { latency: 50ms..200ms }
+disk: { latency: 0s..10ms, groupCommit: true }
+clocks: { drift: 399ppm }
+workload: { clients: 2, rate: 0/s, keys: 2, attemptTimeout: 5s, backoff: 50ms..200ms }
+duration: 7m32.000001s
+recovery: 0s
+faults:
+  - { at: 20s, remove: ctrl1, by: operator }
+  - { at: 35s, diskWipe: { node: ctrl1, for: 3s } }
+  - { at: 40s, join: { node: ctrl1 }, by: operator }
+  - { at: 1m20s, remove: ctrl2, by: operator }
+  - { at: 1m35s, diskWipe: { node: ctrl2, for: 3s } }
+  - { at: 1m40s, join: { node: ctrl2 }, by: operator }
+  - { at: 2m20s, remove: ctrl3, by: operator }
+  - { at: 2m35s, diskWipe: { node: ctrl3, for: 3s } }
+  - { at: 2m40s, join: { node: ctrl3 }, by: operator }
+requests:
+  - { at: 330.754ms, client: client2, put: { key: 0, value: 2000001 } }
+  - { at: 478.585ms, client: client1, cas: { key: 2, expected: 1000001, value: 1000001 } }
+  - { at: 962.137ms, client: client1, get: { key: 2 } }
+  - { at: 964.947ms, client: client2, get: { key: 4 } }
+  - { at: 1.439698s, client: client2, cas: { key: 2, value: 2000002 } }
+  - { at: 1.710555s, client: client1, get: { key: 0 } }
+  - { at: 1.719416s, client: client2, cas: { key: 0, expected: 2000001, value: 2000003 } }
+  - { at: 2.107413s, client: client1, put: { key: 0, value: 1000002 } }
+  - { at: 2.509099s, client: client1, get: { key: 0 } }
+  - { at: 2.642472s, client: client2, get: { key: 0 } }
+  - { at: 2.993189s, client: client1, get: { key: 4 } }
+  - { at: 3.407635s, client: client2, cas: { key: 1, value: 2000004 } }
+  - { at: 3.528368s, client: client1, get: { key: 2 } }
+  - { at: 3.990255s, client: client2, cas: { key: 1, expected: 2000004, value: 2000005 } }
+  - { at: 4.250103s, client: client1, get: { key: 2 } }
+  - { at: 4.762718s, client: client2, get: { key: 1 } }
+  - { at: 4.884606s, client: client1, put: { key: 0, value: 1000003 } }
+  - { at: 5.252982s, client: client2, cas: { key: 3, value: 2000006 } }
+  - { at: 5.656492s, client: client1, get: { key: 1 } }
+  - { at: 6.108779s, client: client2, get: { key: 3 } }
+  - { at: 6.293703s, client: client1, get: { key: 2 } }
+  - { at: 6.742385s, client: client1, get: { key: 2 } }
+  - { at: 6.785161s, client: client2, get: { key: 3 } }
+  - { at: 7.310873s, client: client2, get: { key: 1 } }
+  - { at: 7.506048s, client: client1, put: { key: 1, value: 1000004 } }
+  - { at: 8.124256s, client: client1, get: { key: 2 } }
+  - { at: 8.143795s, client: client2, put: { key: 2, value: 2000007 } }
+  - { at: 8.660199s, client: client1, cas: { key: 2, value: 1000005 } }
+  - { at: 8.717476s, client: client2, get: { key: 0 } }
+  - { at: 9.485274s, client: client2, put: { key: 4, value: 2000008 } }
+  - { at: 9.543758s, client: client1, cas: { key: 4, value: 1000006 } }
+  - { at: 9.634375s, client: client1, get: { key: 0 } }
+  - { at: 9.728963s, client: client2, put: { key: 3, value: 2000009 } }
+  - { at: 9.825444s, client: client2, get: { key: 4 } }
+  - { at: 9.877473s, client: client2, get: { key: 3 } }
+  - { at: 9.985664s, client: client2, get: { key: 0 } }
+  - { at: 10.156232s, client: client1, get: { key: 4 } }
+  - { at: 10.799879s, client: client2, put: { key: 3, value: 2000010 } }
+  - { at: 11.011619s, client: client2, cas: { key: 2, expected: 2000007, value: 2000011 } }
+  - { at: 11.060354s, client: client1, get: { key: 0 } }
+  - { at: 11.652335s, client: client1, get: { key: 2 } }
+  - { at: 11.960289s, client: client2, put: { key: 4, value: 2000012 } }
+  - { at: 12.46955s, client: client1, get: { key: 4 } }
+  - { at: 12.897064s, client: client2, put: { key: 0, value: 2000013 } }
+  - { at: 13.14543s, client: client1, get: { key: 3 } }
+  - { at: 13.235569s, client: client2, put: { key: 2, value: 2000014 } }
+  - { at: 13.492645s, client: client2, put: { key: 1, value: 2000015 } }
+  - { at: 13.723292s, client: client2, get: { key: 0 } }
+  - { at: 13.777139s, client: client2, get: { key: 2 } }
+  - { at: 13.953571s, client: client2, get: { key: 2 } }
+  - { at: 14.017703s, client: client1, get: { key: 0 } }
+  - { at: 14.07637s, client: client1, cas: { key: 1, expected: 1000004, value: 1000007 } }
+  - { at: 14.187099s, client: client1, cas: { key: 0, expected: 1000003, value: 1000008 } }
+  - { at: 14.847043s, client: client2, get: { key: 0 } }
+  - { at: 15.113502s, client: client1, put: { key: 1, value: 1000009 } }
+  - { at: 15.419826s, client: client2, get: { key: 0 } }
+  - { at: 15.45943s, client: client1, cas: { key: 1, expected: 1000009, value: 1000010 } }
+  - { at: 15.524728s, client: client1, put: { key: 2, value: 1000011 } }
+  - { at: 15.661454s, client: client1, put: { key: 3, value: 1000012 } }
+  - { at: 15.820293s, client: client2, put: { key: 1, value: 2000016 } }
+  - { at: 16.427709s, client: client1, get: { key: 2 } }
+  - { at: 16.436146s, client: client2, get: { key: 0 } }
+  - { at: 16.567614s, client: client1, put: { key: 2, value: 1000013 } }
+  - { at: 16.650732s, client: client2, cas: { key: 3, expected: 2000010, value: 2000017 } }
+  - { at: 16.745211s, client: client1, put: { key: 4, value: 1000014 } }
+  - { at: 17.473387s, client: client2, get: { key: 0 } }
+  - { at: 17.527369s, client: client1, get: { key: 0 } }
+  - { at: 18.127648s, client: client1, cas: { key: 3, expected: 1000012, value: 1000015 } }
+  - { at: 18.316094s, client: client2, get: { key: 3 } }
+  - { at: 19.07328s, client: client1, get: { key: 1 } }
+  - { at: 19.220192s, client: client2, put: { key: 0, value: 2000018 } }
+  - { at: 19.392493s, client: client1, cas: { key: 3, expected: 1000015, value: 1000016 } }
+  - { at: 19.54344s, client: client2, get: { key: 0 } }
+  - { at: 19.700429s, client: client2, cas: { key: 4, expected: 2000012, value: 2000019 } }
+  - { at: 20.082482s, client: client2, get: { key: 0 } }
+  - { at: 20.144653s, client: client1, get: { key: 0 } }
+  - { at: 20.720134s, client: client2, put: { key: 1, value: 2000020 } }
+  - { at: 20.740934s, client: client1, put: { key: 1, value: 1000017 } }
+  - { at: 20.897377s, client: client2, cas: { key: 4, expected: 2000021, value: 2000021 } }
+  - { at: 21.226308s, client: client2, get: { key: 1 } }
+  - { at: 21.461421s, client: client1, get: { key: 1 } }
+  - { at: 21.709109s, client: client2, put: { key: 1, value: 2000022 } }
+  - { at: 21.839847s, client: client1, put: { key: 2, value: 1000018 } }
+  - { at: 22.026815s, client: client2, cas: { key: 1, expected: 2000022, value: 2000023 } }
+  - { at: 22.315436s, client: client2, put: { key: 1, value: 2000024 } }
+  - { at: 22.476354s, client: client1, cas: { key: 1, expected: 1000019, value: 1000019 } }
+  - { at: 22.587869s, client: client1, get: { key: 3 } }
+  - { at: 23.092998s, client: client1, put: { key: 2, value: 1000020 } }
+  - { at: 23.11877s, client: client2, put: { key: 3, value: 2000025 } }
+  - { at: 23.170155s, client: client1, get: { key: 4 } }
+  - { at: 23.649759s, client: client1, put: { key: 1, value: 1000021 } }
+  - { at: 23.809236s, client: client1, cas: { key: 0, expected: 1000008, value: 1000022 } }
+  - { at: 23.846862s, client: client2, get: { key: 4 } }
+  - { at: 24.02433s, client: client2, put: { key: 0, value: 2000026 } }
+  - { at: 24.758665s, client: client1, put: { key: 2, value: 1000023 } }
+  - { at: 24.876536s, client: client2, put: { key: 4, value: 2000027 } }
+  - { at: 25.439571s, client: client1, put: { key: 2, value: 1000024 } }
+  - { at: 25.498641s, client: client2, cas: { key: 2, expected: 2000014, value: 2000028 } }
+  - { at: 26.068748s, client: client1, get: { key: 3 } }
+  - { at: 26.188002s, client: client2, put: { key: 0, value: 2000029 } }
+  - { at: 26.495515s, client: client1, get: { key: 4 } }
+  - { at: 26.654284s, client: client2, put: { key: 0, value: 2000030 } }
+  - { at: 26.842723s, client: client2, cas: { key: 2, expected: 2000028, value: 2000031 } }
+  - { at: 27.152542s, client: client1, get: { key: 4 } }
+  - { at: 27.221779s, client: client2, put: { key: 2, value: 2000032 } }
+  - { at: 27.262787s, client: client1, put: { key: 0, value: 1000025 } }
+  - { at: 27.367404s, client: client1, put: { key: 3, value: 1000026 } }
+  - { at: 27.684114s, client: client2, get: { key: 2 } }
+  - { at: 27.830017s, client: client2, cas: { key: 2, expected: 2000032, value: 2000033 } }
+  - { at: 27.889018s, client: client1, get: { key: 0 } }
+  - { at: 28.200034s, client: client2, cas: { key: 0, value: 2000034 } }
+  - { at: 28.317691s, client: client1, get: { key: 1 } }
+  - { at: 28.649824s, client: client1, get: { key: 4 } }
+  - { at: 28.841321s, client: client2, cas: { key: 3, expected: 2000025, value: 2000035 } }
+  - { at: 29.090242s, client: client1, cas: { key: 1, expected: 1000021, value: 1000027 } }
+  - { at: 29.106657s, client: client2, get: { key: 4 } }
+  - { at: 29.556838s, client: client1, get: { key: 2 } }
+  - { at: 29.872975s, client: client2, get: { key: 0 } }
+  - { at: 30.335013s, client: client1, get: { key: 2 } }
+  - { at: 30.421598s, client: client1, put: { key: 1, value: 1000028 } }
+  - { at: 30.496687s, client: client2, get: { key: 0 } }
+  - { at: 30.90918s, client: client2, put: { key: 1, value: 2000036 } }
+  - { at: 31.040788s, client: client1, put: { key: 4, value: 1000029 } }
+  - { at: 31.468581s, client: client1, put: { key: 3, value: 1000030 } }
+  - { at: 31.745339s, client: client2, cas: { key: 3, expected: 2000035, value: 2000037 } }
+  - { at: 31.748432s, client: client1, put: { key: 4, value: 1000031 } }
+  - { at: 31.804814s, client: client2, put: { key: 3, value: 2000038 } }
+  - { at: 31.861806s, client: client2, put: { key: 0, value: 2000039 } }
+  - { at: 31.876891s, client: client1, get: { key: 0 } }
+  - { at: 32.129105s, client: client1, get: { key: 3 } }
+  - { at: 32.395182s, client: client2, get: { key: 3 } }
+  - { at: 32.635417s, client: client1, put: { key: 4, value: 1000032 } }
+  - { at: 32.802939s, client: client2, get: { key: 0 } }
+  - { at: 33.174267s, client: client1, put: { key: 2, value: 1000033 } }
+  - { at: 33.54602s, client: client1, put: { key: 0, value: 1000034 } }
+  - { at: 33.599229s, client: client2, get: { key: 3 } }
+  - { at: 34.026093s, client: client1, put: { key: 1, value: 1000035 } }
+  - { at: 34.352692s, client: client2, put: { key: 3, value: 2000040 } }
+  - { at: 34.634766s, client: client1, put: { key: 4, value: 1000036 } }
+  - { at: 34.790533s, client: client1, get: { key: 1 } }
+  - { at: 35.003467s, client: client1, get: { key: 4 } }
+  - { at: 35.190808s, client: client2, put: { key: 1, value: 2000041 } }
+  - { at: 35.64404s, client: client2, cas: { key: 3, expected: 2000040, value: 2000042 } }
+  - { at: 35.81189s, client: client1, cas: { key: 2, expected: 1000033, value: 1000037 } }
+  - { at: 35.894572s, client: client1, put: { key: 2, value: 1000038 } }
+  - { at: 36.236879s, client: client2, cas: { key: 4, expected: 2000027, value: 2000043 } }
+  - { at: 36.364264s, client: client2, cas: { key: 3, expected: 2000042, value: 2000044 } }
+  - { at: 36.609428s, client: client1, cas: { key: 1, expected: 1000035, value: 1000039 } }
+  - { at: 37.198351s, client: client2, get: { key: 3 } }
+  - { at: 37.407412s, client: client1, put: { key: 1, value: 1000040 } }
+  - { at: 37.915914s, client: client1, cas: { key: 4, expected: 1000041, value: 1000041 } }
+  - { at: 38.075808s, client: client1, cas: { key: 4, expected: 1000041, value: 1000042 } }
+  - { at: 38.144091s, client: client2, put: { key: 3, value: 2000045 } }
+  - { at: 38.292553s, client: client2, put: { key: 1, value: 2000046 } }
+  - { at: 38.412859s, client: client2, get: { key: 3 } }
+  - { at: 38.434577s, client: client1, put: { key: 4, value: 1000043 } }
+  - { at: 38.57225s, client: client1, put: { key: 1, value: 1000044 } }
+  - { at: 38.867573s, client: client1, get: { key: 0 } }
+  - { at: 38.885732s, client: client2, get: { key: 1 } }
+  - { at: 39.417992s, client: client2, cas: { key: 4, expected: 2000043, value: 2000047 } }
+  - { at: 39.68208s, client: client1, put: { key: 0, value: 1000045 } }
+  - { at: 40.233086s, client: client2, put: { key: 1, value: 2000048 } }
+  - { at: 40.362501s, client: client1, put: { key: 3, value: 1000046 } }
+  - { at: 40.887038s, client: client2, put: { key: 3, value: 2000049 } }
+  - { at: 41.298441s, client: client1, cas: { key: 4, expected: 1000043, value: 1000047 } }
+  - { at: 41.836659s, client: client2, put: { key: 0, value: 2000050 } }
+  - { at: 41.872827s, client: client1, get: { key: 1 } }
+  - { at: 42.385881s, client: client1, put: { key: 0, value: 1000048 } }
+  - { at: 42.410733s, client: client2, put: { key: 3, value: 2000051 } }
+  - { at: 42.602348s, client: client2, get: { key: 1 } }
+  - { at: 42.724122s, client: client1, put: { key: 4, value: 1000049 } }
+  - { at: 42.894309s, client: client2, put: { key: 3, value: 2000052 } }
+  - { at: 43.049671s, client: client1, put: { key: 1, value: 1000050 } }
+  - { at: 43.288661s, client: client1, get: { key: 2 } }
+  - { at: 43.515504s, client: client1, get: { key: 0 } }
+  - { at: 43.713862s, client: client1, put: { key: 0, value: 1000051 } }
+  - { at: 43.804022s, client: client2, cas: { key: 3, expected: 2000052, value: 2000053 } }
+  - { at: 44.368661s, client: client1, get: { key: 3 } }
+  - { at: 44.424895s, client: client1, get: { key: 1 } }
+  - { at: 44.496657s, client: client1, put: { key: 1, value: 1000052 } }
+  - { at: 44.582268s, client: client2, put: { key: 3, value: 2000054 } }
+  - { at: 44.695139s, client: client2, get: { key: 4 } }
+  - { at: 45.104915s, client: client2, get: { key: 0 } }
+  - { at: 45.305751s, client: client1, put: { key: 0, value: 1000053 } }
+  - { at: 45.351785s, client: client2, get: { key: 4 } }
+  - { at: 45.734496s, client: client1, get: { key: 4 } }
+  - { at: 46.26863s, client: client1, put: { key: 0, value: 1000054 } }
+  - { at: 46.296752s, client: client2, cas: { key: 4, value: 2000055 } }
+  - { at: 46.468646s, client: client2, put: { key: 2, value: 2000056 } }
+  - { at: 46.578162s, client: client1, get: { key: 4 } }
+  - { at: 47.182618s, client: client2, get: { key: 3 } }
+  - { at: 47.482471s, client: client1, get: { key: 2 } }
+  - { at: 47.618592s, client: client2, cas: { key: 0, expected: 2000057, value: 2000057 } }
+  - { at: 48.097436s, client: client1, cas: { key: 2, expected: 1000038, value: 1000055 } }
+  - { at: 48.123112s, client: client2, get: { key: 1 } }
+  - { at: 48.346846s, client: client2, get: { key: 4 } }
+  - { at: 48.446619s, client: client1, put: { key: 3, value: 1000056 } }
+  - { at: 48.450744s, client: client2, get: { key: 4 } }
+  - { at: 49.006507s, client: client2, put: { key: 0, value: 2000058 } }
+  - { at: 49.220591s, client: client1, get: { key: 3 } }
+  - { at: 49.853241s, client: client2, get: { key: 4 } }
+  - { at: 49.925864s, client: client1, get: { key: 2 } }
+  - { at: 50.433783s, client: client1, get: { key: 2 } }
+  - { at: 50.547273s, client: client2, get: { key: 0 } }
+  - { at: 51.040109s, client: client1, put: { key: 2, value: 1000057 } }
+  - { at: 51.066937s, client: client2, get: { key: 3 } }
+  - { at: 51.110398s, client: client1, put: { key: 1, value: 1000058 } }
+  - { at: 51.283737s, client: client2, get: { key: 4 } }
+  - { at: 51.506831s, client: client1, put: { key: 4, value: 1000059 } }
+  - { at: 51.72959s, client: client2, get: { key: 4 } }
+  - { at: 51.732877s, client: client1, get: { key: 2 } }
+  - { at: 51.881984s, client: client1, put: { key: 0, value: 1000060 } }
+  - { at: 52.238535s, client: client2, put: { key: 1, value: 2000059 } }
+  - { at: 52.502869s, client: client1, get: { key: 1 } }
+  - { at: 52.520699s, client: client2, get: { key: 3 } }
+  - { at: 52.89806s, client: client1, put: { key: 3, value: 1000061 } }
+  - { at: 53.177682s, client: client1, put: { key: 4, value: 1000062 } }
+  - { at: 53.219315s, client: client2, put: { key: 3, value: 2000060 } }
+  - { at: 53.269564s, client: client2, cas: { key: 1, expected: 2000059, value: 2000061 } }
+  - { at: 53.648578s, client: client1, get: { key: 0 } }
+  - { at: 54.152329s, client: client2, get: { key: 0 } }
+  - { at: 54.467162s, client: client1, put: { key: 1, value: 1000063 } }
+  - { at: 54.747447s, client: client2, cas: { key: 0, value: 2000062 } }
+  - { at: 55.32332s, client: client1, cas: { key: 2, expected: 1000057, value: 1000064 } }
+  - { at: 55.492885s, client: client2, cas: { key: 3, expected: 2000060, value: 2000063 } }
+  - { at: 55.813119s, client: client1, put: { key: 2, value: 1000065 } }
+  - { at: 55.958331s, client: client1, cas: { key: 0, expected: 1000066, value: 1000066 } }
+  - { at: 56.032135s, client: client2, get: { key: 0 } }
+  - { at: 56.564523s, client: client1, cas: { key: 0, expected: 1000067, value: 1000067 } }
+  - { at: 56.926182s, client: client2, get: { key: 1 } }
+  - { at: 57.190992s, client: client2, cas: { key: 4, expected: 2000055, value: 2000064 } }
+  - { at: 57.323519s, client: client1, get: { key: 4 } }
+  - { at: 57.66243s, client: client2, put: { key: 0, value: 2000065 } }
+  - { at: 57.673887s, client: client1, get: { key: 3 } }
+  - { at: 57.916209s, client: client2, cas: { key: 3, expected: 2000063, value: 2000066 } }
+  - { at: 58.212462s, client: client1, get: { key: 3 } }
+  - { at: 58.55054s, client: client1, cas: { key: 3, expected: 1000068, value: 1000068 } }
+  - { at: 58.76598s, client: client2, cas: { key: 2, expected: 2000056, value: 2000067 } }
+  - { at: 58.818555s, client: client1, cas: { key: 2, expected: 1000065, value: 1000069 } }
+  - { at: 59.156838s, client: client2, put: { key: 1, value: 2000068 } }
+  - { at: 59.232107s, client: client1, put: { key: 0, value: 1000070 } }
+  - { at: 59.42912s, client: client2, cas: { key: 0, expected: 2000065, value: 2000069 } }
+  - { at: 59.78997s, client: client1, put: { key: 1, value: 1000071 } }
+  - { at: 59.93774s, client: client2, put: { key: 3, value: 2000070 } }
+  - { at: 1m0.23928s, client: client2, put: { key: 2, value: 2000071 } }
+  - { at: 1m0.712406s, client: client1, get: { key: 1 } }
+  - { at: 1m0.9135s, client: client2, put: { key: 3, value: 2000072 } }
+  - { at: 1m1.109713s, client: client1, get: { key: 4 } }
+  - { at: 1m1.78684s, client: client2, put: { key: 0, value: 2000073 } }
+  - { at: 1m1.794208s, client: client1, get: { key: 0 } }
+  - { at: 1m2.085627s, client: client2, cas: { key: 2, expected: 2000071, value: 2000074 } }
+  - { at: 1m2.138067s, client: client1, put: { key: 2, value: 1000072 } }
+  - { at: 1m2.250501s, client: client2, put: { key: 3, value: 2000075 } }
+  - { at: 1m2.873878s, client: client1, get: { key: 3 } }
+  - { at: 1m2.916197s, client: client2, cas: { key: 0, expected: 2000073, value: 2000076 } }
+  - { at: 1m3.597319s, client: client1, get: { key: 2 } }
+  - { at: 1m3.609273s, client: client2, get: { key: 2 } }
+  - { at: 1m4.010884s, client: client2, cas: { key: 3, expected: 2000075, value: 2000077 } }
+  - { at: 1m4.238932s, client: client1, get: { key: 4 } }
+  - { at: 1m4.403666s, client: client2, put: { key: 2, value: 2000078 } }
+  - { at: 1m4.524179s, client: client2, put: { key: 0, value: 2000079 } }
+  - { at: 1m4.780594s, client: client2, get: { key: 0 } }
+  - { at: 1m4.870748s, client: client1, put: { key: 1, value: 1000073 } }
+  - { at: 1m5.381839s, client: client2, put: { key: 0, value: 2000080 } }
+  - { at: 1m5.463551s, client: client2, get: { key: 4 } }
+  - { at: 1m5.61021s, client: client1, put: { key: 2, value: 1000074 } }
+  - { at: 1m5.869429s, client: client1, put: { key: 3, value: 1000075 } }
+  - { at: 1m6.119903s, client: client2, get: { key: 0 } }
+  - { at: 1m6.593368s, client: client1, put: { key: 4, value: 1000076 } }
+  - { at: 1m6.769808s, client: client2, put: { key: 4, value: 2000081 } }
+  - { at: 1m6.923086s, client: client2, put: { key: 4, value: 2000082 } }
+  - { at: 1m6.976283s, client: client1, cas: { key: 3, expected: 1000075, value: 1000077 } }
+  - { at: 1m7.370923s, client: client2, get: { key: 2 } }
+  - { at: 1m7.627598s, client: client1, cas: { key: 4, value: 1000078 } }
+  - { at: 1m7.727556s, client: client1, put: { key: 2, value: 1000079 } }
+  - { at: 1m7.916326s, client: client1, put: { key: 1, value: 1000080 } }
+  - { at: 1m8.072394s, client: client2, get: { key: 3 } }
+  - { at: 1m8.394096s, client: client1, put: { key: 0, value: 1000081 } }
+  - { at: 1m8.681017s, client: client1, get: { key: 1 } }
+  - { at: 1m8.87801s, client: client1, get: { key: 3 } }
+  - { at: 1m8.942255s, client: client2, get: { key: 0 } }
+  - { at: 1m9.196662s, client: client2, cas: { key: 0, expected: 2000080, value: 2000083 } }
+  - { at: 1m9.59881s, client: client1, get: { key: 2 } }
+  - { at: 1m9.981906s, client: client2, put: { key: 1, value: 2000084 } }
+  - { at: 1m10.082681s, client: client2, cas: { key: 1, expected: 2000084, value: 2000085 } }
+  - { at: 1m10.336487s, client: client1, put: { key: 2, value: 1000082 } }
+  - { at: 1m10.768606s, client: client2, get: { key: 2 } }
+  - { at: 1m11.27987s, client: client1, cas: { key: 0, value: 1000083 } }
+  - { at: 1m11.31006s, client: client2, put: { key: 2, value: 2000086 } }
+  - { at: 1m11.423606s, client: client1, get: { key: 3 } }
+  - { at: 1m11.819126s, client: client1, put: { key: 3, value: 1000084 } }
+  - { at: 1m11.848985s, client: client2, put: { key: 3, value: 2000087 } }
+  - { at: 1m11.90129s, client: client1, get: { key: 0 } }
+  - { at: 1m11.961682s, client: client1, put: { key: 2, value: 1000085 } }
+  - { at: 1m12.235384s, client: client2, get: { key: 0 } }
+  - { at: 1m12.323082s, client: client2, put: { key: 3, value: 2000088 } }
+  - { at: 1m12.547338s, client: client2, cas: { key: 2, expected: 2000089, value: 2000089 } }
+  - { at: 1m12.571655s, client: client1, put: { key: 4, value: 1000086 } }
+  - { at: 1m12.650665s, client: client1, cas: { key: 4, value: 1000087 } }
+  - { at: 1m12.951617s, client: client2, cas: { key: 0, expected: 2000083, value: 2000090 } }
+  - { at: 1m12.993647s, client: client1, cas: { key: 0, expected: 1000083, value: 1000088 } }
+  - { at: 1m13.412167s, client: client1, cas: { key: 0, expected: 1000088, value: 1000089 } }
+  - { at: 1m13.860495s, client: client2, get: { key: 4 } }
+  - { at: 1m14.10162s, client: client1, put: { key: 4, value: 1000090 } }
+  - { at: 1m14.387945s, client: client1, get: { key: 4 } }
+  - { at: 1m14.581878s, client: client2, get: { key: 2 } }
+  - { at: 1m14.67839s, client: client2, cas: { key: 3, value: 2000091 } }
+  - { at: 1m14.776612s, client: client1, cas: { key: 0, expected: 1000089, value: 1000091 } }
+  - { at: 1m14.958547s, client: client2, get: { key: 2 } }
+  - { at: 1m15.431062s, client: client2, put: { key: 3, value: 2000092 } }
+  - { at: 1m15.455696s, client: client1, put: { key: 2, value: 1000092 } }
+  - { at: 1m15.731584s, client: client2, get: { key: 4 } }
+  - { at: 1m15.78976s, client: client1, cas: { key: 4, value: 1000093 } }
+  - { at: 1m16.353225s, client: client1, get: { key: 1 } }
+  - { at: 1m16.567256s, client: client1, get: { key: 3 } }
+  - { at: 1m16.664537s, client: client2, put: { key: 0, value: 2000093 } }
+  - { at: 1m17.189949s, client: client1, get: { key: 2 } }
+  - { at: 1m17.576379s, client: client2, get: { key: 1 } }
+  - { at: 1m17.678305s, client: client1, put: { key: 4, value: 1000094 } }
+  - { at: 1m18.151259s, client: client2, get: { key: 1 } }
+  - { at: 1m18.209977s, client: client1, cas: { key: 4, value: 1000095 } }
+  - { at: 1m18.740132s, client: client2, cas: { key: 2, expected: 2000089, value: 2000094 } }
+  - { at: 1m19.134579s, client: client1, get: { key: 3 } }
+  - { at: 1m19.611848s, client: client2, get: { key: 4 } }
+  - { at: 1m20.049678s, client: client2, put: { key: 2, value: 2000095 } }
+  - { at: 1m20.084306s, client: client1, cas: { key: 0, expected: 1000091, value: 1000096 } }
+  - { at: 1m20.434544s, client: client2, put: { key: 0, value: 2000096 } }
+  - { at: 1m20.606528s, client: client2, cas: { key: 2, expected: 2000095, value: 2000097 } }
+  - { at: 1m20.812032s, client: client1, get: { key: 0 } }
+  - { at: 1m20.960306s, client: client1, get: { key: 0 } }
+  - { at: 1m20.99113s, client: client2, get: { key: 3 } }
+  - { at: 1m21.322582s, client: client2, put: { key: 3, value: 2000098 } }
+  - { at: 1m21.661279s, client: client1, put: { key: 4, value: 1000097 } }
+  - { at: 1m22.038009s, client: client2, cas: { key: 0, expected: 2000096, value: 2000099 } }
+  - { at: 1m22.048523s, client: client1, cas: { key: 4, expected: 1000097, value: 1000098 } }
+  - { at: 1m22.292293s, client: client2, get: { key: 3 } }
+  - { at: 1m22.391274s, client: client1, put: { key: 2, value: 1000099 } }
+  - { at: 1m22.468888s, client: client1, put: { key: 0, value: 1000100 } }
+  - { at: 1m22.558182s, client: client2, cas: { key: 1, expected: 2000100, value: 2000100 } }
+  - { at: 1m23.071536s, client: client2, put: { key: 3, value: 2000101 } }
+  - { at: 1m23.368714s, client: client1, put: { key: 2, value: 1000101 } }
+  - { at: 1m23.664057s, client: client2, put: { key: 0, value: 2000102 } }
+  - { at: 1m23.947491s, client: client2, cas: { key: 2, expected: 2000097, value: 2000103 } }
+  - { at: 1m24.110526s, client: client2, put: { key: 1, value: 2000104 } }
+  - { at: 1m24.190311s, client: client1, get: { key: 2 } }
+  - { at: 1m24.682427s, client: client2, get: { key: 4 } }
+  - { at: 1m24.757833s, client: client2, get: { key: 2 } }
+  - { at: 1m25.113644s, client: client1, put: { key: 4, value: 1000102 } }
+  - { at: 1m25.28942s, client: client1, cas: { key: 3, value: 1000103 } }
+  - { at: 1m25.542493s, client: client2, get: { key: 3 } }
+  - { at: 1m25.545915s, client: client1, get: { key: 2 } }
+  - { at: 1m25.692662s, client: client1, get: { key: 0 } }
+  - { at: 1m26.222029s, client: client2, put: { key: 2, value: 2000105 } }
+  - { at: 1m26.450159s, client: client1, put: { key: 3, value: 1000104 } }
+  - { at: 1m26.592493s, client: client2, get: { key: 0 } }
+  - { at: 1m26.954037s, client: client2, get: { key: 2 } }
+  - { at: 1m27.355995s, client: client1, cas: { key: 4, value: 1000105 } }
+  - { at: 1m27.791076s, client: client2, cas: { key: 2, expected: 2000105, value: 2000106 } }
+  - { at: 1m27.800037s, client: client1, put: { key: 2, value: 1000106 } }
+  - { at: 1m28.485418s, client: client1, get: { key: 4 } }
+  - { at: 1m28.547189s, client: client1, get: { key: 2 } }
+  - { at: 1m28.7365s, client: client2, get: { key: 2 } }
+  - { at: 1m29.064739s, client: client2, put: { key: 3, value: 2000107 } }
+  - { at: 1m29.118645s, client: client2, get: { key: 3 } }
+  - { at: 1m29.373022s, client: client1, get: { key: 3 } }
+  - { at: 1m29.674156s, client: client2, get: { key: 2 } }
+  - { at: 1m29.737577s, client: client1, get: { key: 0 } }
+  - { at: 1m30.065047s, client: client2, get: { key: 0 } }
+  - { at: 1m30.12352s, client: client1, get: { key: 2 } }
+  - { at: 1m30.665831s, client: client1, get: { key: 3 } }
+  - { at: 1m30.732388s, client: client2, put: { key: 3, value: 2000108 } }
+  - { at: 1m30.751991s, client: client1, get: { key: 4 } }
+  - { at: 1m31.229069s, client: client2, put: { key: 1, value: 2000109 } }
+  - { at: 1m31.579163s, client: client1, get: { key: 1 } }
+  - { at: 1m31.679151s, client: client1, get: { key: 4 } }
+  - { at: 1m32.129423s, client: client2, put: { key: 0, value: 2000110 } }
+  - { at: 1m32.248003s, client: client1, put: { key: 2, value: 1000107 } }
+  - { at: 1m32.738597s, client: client2, cas: { key: 0, expected: 2000110, value: 2000111 } }
+  - { at: 1m32.825531s, client: client1, get: { key: 0 } }
+  - { at: 1m32.891583s, client: client2, put: { key: 4, value: 2000112 } }
+  - { at: 1m33.234s, client: client1, cas: { key: 2, value: 1000108 } }
+  - { at: 1m33.642276s, client: client2, put: { key: 0, value: 2000113 } }
+  - { at: 1m34.008983s, client: client1, put: { key: 4, value: 1000109 } }
+  - { at: 1m34.163239s, client: client1, cas: { key: 2, expected: 1000108, value: 1000110 } }
+  - { at: 1m34.313385s, client: client2, get: { key: 0 } }
+  - { at: 1m34.340417s, client: client1, get: { key: 4 } }
+  - { at: 1m34.45879s, client: client2, put: { key: 2, value: 2000114 } }
+  - { at: 1m34.74167s, client: client2, get: { key: 4 } }
+  - { at: 1m34.812084s, client: client1, put: { key: 3, value: 1000111 } }
+  - { at: 1m35.066242s, client: client2, cas: { key: 2, expected: 2000114, value: 2000115 } }
+  - { at: 1m35.176581s, client: client1, put: { key: 3, value: 1000112 } }
+  - { at: 1m35.308188s, client: client2, put: { key: 3, value: 2000116 } }
+  - { at: 1m35.453562s, client: client2, get: { key: 0 } }
+  - { at: 1m35.752952s, client: client1, put: { key: 0, value: 1000113 } }
+  - { at: 1m35.970824s, client: client2, cas: { key: 3, expected: 2000116, value: 2000117 } }
+  - { at: 1m36.032356s, client: client1, put: { key: 4, value: 1000114 } }
+  - { at: 1m36.097853s, client: client2, cas: { key: 0, value: 2000118 } }
+  - { at: 1m36.268003s, client: client1, cas: { key: 0, expected: 1000113, value: 1000115 } }
+  - { at: 1m36.719283s, client: client1, get: { key: 0 } }
+  - { at: 1m36.772959s, client: client2, get: { key: 0 } }
+  - { at: 1m37.503847s, client: client1, get: { key: 3 } }
+  - { at: 1m37.554927s, client: client2, cas: { key: 2, value: 2000119 } }
+  - { at: 1m37.868956s, client: client1, get: { key: 4 } }
+  - { at: 1m37.975669s, client: client1, get: { key: 0 } }
+  - { at: 1m38.158487s, client: client1, put: { key: 0, value: 1000116 } }
+  - { at: 1m38.497264s, client: client2, put: { key: 4, value: 2000120 } }
+  - { at: 1m38.813639s, client: client1, get: { key: 0 } }
+  - { at: 1m38.835857s, client: client2, put: { key: 3, value: 2000121 } }
+  - { at: 1m39.480624s, client: client1, put: { key: 3, value: 1000117 } }
+  - { at: 1m39.553407s, client: client2, get: { key: 2 } }
+  - { at: 1m40.012209s, client: client1, put: { key: 1, value: 1000118 } }
+  - { at: 1m40.207295s, client: client2, put: { key: 2, value: 2000122 } }
+  - { at: 1m40.896795s, client: client1, get: { key: 1 } }
+  - { at: 1m40.994021s, client: client2, get: { key: 1 } }
+  - { at: 1m41.093822s, client: client1, get: { key: 4 } }
+  - { at: 1m41.324317s, client: client1, get: { key: 3 } }
+  - { at: 1m41.681508s, client: client2, put: { key: 3, value: 2000123 } }
+  - { at: 1m41.903588s, client: client1, cas: { key: 4, expected: 1000114, value: 1000119 } }
+  - { at: 1m41.991223s, client: client1, get: { key: 2 } }
+  - { at: 1m42.516978s, client: client2, get: { key: 2 } }
+  - { at: 1m42.682655s, client: client1, get: { key: 1 } }
+  - { at: 1m43.226355s, client: client2, get: { key: 3 } }
+  - { at: 1m43.280249s, client: client1, get: { key: 1 } }
+  - { at: 1m43.468729s, client: client2, get: { key: 2 } }
+  - { at: 1m43.938269s, client: client1, get: { key: 1 } }
+  - { at: 1m43.963327s, client: client2, get: { key: 4 } }
+  - { at: 1m44.075982s, client: client2, cas: { key: 3, expected: 2000123, value: 2000124 } }
+  - { at: 1m44.588964s, client: client1, get: { key: 3 } }
+  - { at: 1m44.590081s, client: client2, get: { key: 1 } }
+  - { at: 1m44.756576s, client: client1, get: { key: 1 } }
+  - { at: 1m44.763191s, client: client2, get: { key: 3 } }
+  - { at: 1m45.185091s, client: client1, cas: { key: 2, expected: 1000110, value: 1000120 } }
+  - { at: 1m45.291245s, client: client2, put: { key: 4, value: 2000125 } }
+  - { at: 1m45.689126s, client: client2, put: { key: 4, value: 2000126 } }
+  - { at: 1m45.86057s, client: client1, get: { key: 3 } }
+  - { at: 1m46.293349s, client: client1, put: { key: 1, value: 1000121 } }
+  - { at: 1m46.468562s, client: client2, get: { key: 3 } }
+  - { at: 1m46.894749s, client: client1, put: { key: 4, value: 1000122 } }
+  - { at: 1m46.964249s, client: client2, get: { key: 3 } }
+  - { at: 1m47.582764s, client: client2, get: { key: 3 } }
+  - { at: 1m47.640852s, client: client1, put: { key: 2, value: 1000123 } }
+  - { at: 1m48.085456s, client: client2, cas: { key: 4, expected: 2000126, value: 2000127 } }
+  - { at: 1m48.517459s, client: client1, get: { key: 2 } }
+  - { at: 1m48.84789s, client: client2, cas: { key: 4, expected: 2000127, value: 2000128 } }
+  - { at: 1m49.19691s, client: client2, put: { key: 2, value: 2000129 } }
+  - { at: 1m49.321088s, client: client1, cas: { key: 4, expected: 1000122, value: 1000124 } }
+  - { at: 1m49.579584s, client: client2, put: { key: 2, value: 2000130 } }
+  - { at: 1m49.893463s, client: client2, cas: { key: 0, value: 2000131 } }
+  - { at: 1m49.959527s, client: client2, cas: { key: 1, value: 2000132 } }
+  - { at: 1m50.204242s, client: client1, cas: { key: 0, expected: 1000125, value: 1000125 } }
+  - { at: 1m50.221663s, client: client2, get: { key: 3 } }
+  - { at: 1m50.656127s, client: client1, put: { key: 3, value: 1000126 } }
+  - { at: 1m51.018408s, client: client1, put: { key: 4, value: 1000127 } }
+  - { at: 1m51.057216s, client: client2, get: { key: 4 } }
+  - { at: 1m51.2903s, client: client1, cas: { key: 3, expected: 1000126, value: 1000128 } }
+  - { at: 1m51.634641s, client: client2, put: { key: 3, value: 2000133 } }
+  - { at: 1m51.893234s, client: client2, get: { key: 3 } }
+  - { at: 1m51.970674s, client: client1, get: { key: 3 } }
+  - { at: 1m52.481765s, client: client1, get: { key: 3 } }
+  - { at: 1m52.526693s, client: client2, cas: { key: 3, value: 2000134 } }
+  - { at: 1m52.667599s, client: client1, get: { key: 0 } }
+  - { at: 1m53.176093s, client: client2, get: { key: 3 } }
+  - { at: 1m53.375378s, client: client1, put: { key: 1, value: 1000129 } }
+  - { at: 1m53.494345s, client: client2, get: { key: 3 } }
+  - { at: 1m53.741026s, client: client1, get: { key: 2 } }
+  - { at: 1m54.226087s, client: client2, get: { key: 3 } }
+  - { at: 1m54.383822s, client: client1, put: { key: 1, value: 1000130 } }
+  - { at: 1m54.513019s, client: client2, put: { key: 1, value: 2000135 } }
+  - { at: 1m54.667221s, client: client1, cas: { key: 1, expected: 1000130, value: 1000131 } }
+  - { at: 1m54.868409s, client: client2, put: { key: 4, value: 2000136 } }
+  - { at: 1m54.997255s, client: client1, put: { key: 2, value: 1000132 } }
+  - { at: 1m55.308604s, client: client1, get: { key: 4 } }
+  - { at: 1m55.804032s, client: client2, put: { key: 0, value: 2000137 } }
+  - { at: 1m56.117776s, client: client2, cas: { key: 1, expected: 2000135, value: 2000138 } }
+  - { at: 1m56.136078s, client: client1, put: { key: 1, value: 1000133 } }
+  - { at: 1m56.771581s, client: client1, get: { key: 3 } }
+  - { at: 1m57.018999s, client: client2, put: { key: 0, value: 2000139 } }
+  - { at: 1m57.491563s, client: client2, get: { key: 2 } }
+  - { at: 1m57.618997s, client: client1, put: { key: 3, value: 1000134 } }
+  - { at: 1m58.030897s, client: client1, put: { key: 4, value: 1000135 } }
+  - { at: 1m58.152438s, client: client2, get: { key: 0 } }
+  - { at: 1m58.858477s, client: client1, get: { key: 4 } }
+  - { at: 1m58.886107s, client: client2, cas: { key: 4, expected: 2000136, value: 2000140 } }
+  - { at: 1m59.091603s, client: client2, cas: { key: 2, value: 2000141 } }
+  - { at: 1m59.17707s, client: client2, put: { key: 4, value: 2000142 } }
+  - { at: 1m59.183028s, client: client1, get: { key: 3 } }
+  - { at: 1m59.306136s, client: client2, put: { key: 0, value: 2000143 } }
+  - { at: 2m0.01027s, client: client2, get: { key: 4 } }
+  - { at: 2m0.056052s, client: client1, get: { key: 4 } }
+  - { at: 2m0.079049s, client: client2, cas: { key: 2, expected: 2000141, value: 2000144 } }
+  - { at: 2m0.489086s, client: client1, put: { key: 2, value: 1000136 } }
+  - { at: 2m0.679229s, client: client2, put: { key: 4, value: 2000145 } }
+  - { at: 2m1.246492s, client: client1, get: { key: 0 } }
+  - { at: 2m1.382207s, client: client2, put: { key: 3, value: 2000146 } }
+  - { at: 2m1.657551s, client: client1, put: { key: 0, value: 1000137 } }
+  - { at: 2m1.802617s, client: client1, put: { key: 2, value: 1000138 } }
+  - { at: 2m1.957608s, client: client1, get: { key: 3 } }
+  - { at: 2m2.12625s, client: client2, get: { key: 1 } }
+  - { at: 2m2.244616s, client: client1, put: { key: 1, value: 1000139 } }
+  - { at: 2m2.826059s, client: client1, put: { key: 4, value: 1000140 } }
+  - { at: 2m2.979096s, client: client2, put: { key: 2, value: 2000147 } }
+  - { at: 2m3.139375s, client: client1, put: { key: 3, value: 1000141 } }
+  - { at: 2m3.446851s, client: client2, get: { key: 1 } }
+  - { at: 2m4.068183s, client: client1, get: { key: 3 } }
+  - { at: 2m4.250879s, client: client2, put: { key: 4, value: 2000148 } }
+  - { at: 2m4.523882s, client: client2, get: { key: 4 } }
+  - { at: 2m4.532276s, client: client1, get: { key: 0 } }
+  - { at: 2m4.598024s, client: client2, put: { key: 4, value: 2000149 } }
+  - { at: 2m4.955503s, client: client1, put: { key: 2, value: 1000142 } }
+  - { at: 2m5.29977s, client: client1, put: { key: 3, value: 1000143 } }
+  - { at: 2m5.450137s, client: client2, put: { key: 0, value: 2000150 } }
+  - { at: 2m5.667424s, client: client1, get: { key: 4 } }
+  - { at: 2m5.738522s, client: client2, put: { key: 1, value: 2000151 } }
+  - { at: 2m5.77662s, client: client1, put: { key: 2, value: 1000144 } }
+  - { at: 2m6.361863s, client: client2, cas: { key: 0, expected: 2000150, value: 2000152 } }
+  - { at: 2m6.660694s, client: client2, get: { key: 1 } }
+  - { at: 2m6.716169s, client: client1, get: { key: 4 } }
+  - { at: 2m7.027373s, client: client1, cas: { key: 2, value: 1000145 } }
+  - { at: 2m7.218107s, client: client1, put: { key: 3, value: 1000146 } }
+  - { at: 2m7.270804s, client: client2, put: { key: 1, value: 2000153 } }
+  - { at: 2m7.330466s, client: client1, put: { key: 3, value: 1000147 } }
+  - { at: 2m7.492462s, client: client2, get: { key: 1 } }
+  - { at: 2m7.716337s, client: client1, get: { key: 2 } }
+  - { at: 2m8.355567s, client: client2, put: { key: 1, value: 2000154 } }
+  - { at: 2m8.371853s, client: client1, cas: { key: 4, expected: 1000140, value: 1000148 } }
+  - { at: 2m8.812106s, client: client2, put: { key: 1, value: 2000155 } }
+  - { at: 2m9.032461s, client: client2, cas: { key: 4, expected: 2000149, value: 2000156 } }
+  - { at: 2m9.158507s, client: client1, get: { key: 1 } }
+  - { at: 2m9.432038s, client: client2, put: { key: 1, value: 2000157 } }
+  - { at: 2m9.497683s, client: client1, cas: { key: 0, expected: 1000137, value: 1000149 } }
+  - { at: 2m9.849822s, client: client2, get: { key: 2 } }
+  - { at: 2m9.869389s, client: client1, cas: { key: 0, value: 1000150 } }
+  - { at: 2m10.500866s, client: client2, put: { key: 4, value: 2000158 } }
+  - { at: 2m10.74737s, client: client1, put: { key: 4, value: 1000151 } }
+  - { at: 2m10.800015s, client: client1, get: { key: 1 } }
+  - { at: 2m11.107415s, client: client2, cas: { key: 1, expected: 2000159, value: 2000159 } }
+  - { at: 2m11.321322s, client: client1, put: { key: 0, value: 1000152 } }
+  - { at: 2m11.378368s, client: client1, put: { key: 3, value: 1000153 } }
+  - { at: 2m11.378457s, client: client2, get: { key: 2 } }
+  - { at: 2m11.467203s, client: client1, cas: { key: 0, expected: 1000152, value: 1000154 } }
+  - { at: 2m12.044624s, client: client2, get: { key: 0 } }
+  - { at: 2m12.191732s, client: client2, put: { key: 3, value: 2000160 } }
+  - { at: 2m12.243988s, client: client1, cas: { key: 0, expected: 1000154, value: 1000155 } }
+  - { at: 2m12.712494s, client: client2, get: { key: 4 } }
+  - { at: 2m12.879357s, client: client1, get: { key: 2 } }
+  - { at: 2m13.132392s, client: client1, put: { key: 4, value: 1000156 } }
+  - { at: 2m13.155783s, client: client2, cas: { key: 3, value: 2000161 } }
+  - { at: 2m13.692088s, client: client2, put: { key: 2, value: 2000162 } }
+  - { at: 2m13.8253s, client: client1, cas: { key: 2, expected: 1000145, value: 1000157 } }
+  - { at: 2m14.003634s, client: client1, get: { key: 4 } }
+  - { at: 2m14.09987s, client: client2, put: { key: 0, value: 2000163 } }
+  - { at: 2m14.237566s, client: client1, cas: { key: 0, expected: 1000155, value: 1000158 } }
+  - { at: 2m15.002034s, client: client2, put: { key: 2, value: 2000164 } }
+  - { at: 2m15.152341s, client: client1, cas: { key: 3, value: 1000159 } }
+  - { at: 2m15.90899s, client: client2, put: { key: 1, value: 2000165 } }
+  - { at: 2m15.911977s, client: client1, cas: { key: 0, value: 1000160 } }
+  - { at: 2m16.306644s, client: client1, put: { key: 1, value: 1000161 } }
+  - { at: 2m16.679087s, client: client2, cas: { key: 3, expected: 2000161, value: 2000166 } }
+  - { at: 2m17.046173s, client: client1, get: { key: 2 } }
+  - { at: 2m17.049784s, client: client2, get: { key: 3 } }
+  - { at: 2m17.122143s, client: client2, get: { key: 4 } }
+  - { at: 2m17.883579s, client: client1, put: { key: 4, value: 1000162 } }
+  - { at: 2m17.90674s, client: client2, put: { key: 4, value: 2000167 } }
+  - { at: 2m18.427639s, client: client2, cas: { key: 2, expected: 2000164, value: 2000168 } }
+  - { at: 2m18.454197s, client: client1, cas: { key: 4, expected: 1000162, value: 1000163 } }
+  - { at: 2m18.628813s, client: client2, put: { key: 4, value: 2000169 } }
+  - { at: 2m19.077656s, client: client2, get: { key: 2 } }
+  - { at: 2m19.279821s, client: client1, put: { key: 3, value: 1000164 } }
+  - { at: 2m19.549121s, client: client2, cas: { key: 1, expected: 2000165, value: 2000170 } }
+  - { at: 2m19.836776s, client: client1, cas: { key: 1, expected: 1000161, value: 1000165 } }
+  - { at: 2m19.90903s, client: client1, cas: { key: 3, expected: 1000164, value: 1000166 } }
+  - { at: 2m19.993079s, client: client1, cas: { key: 1, expected: 1000165, value: 1000167 } }
+  - { at: 2m19.994124s, client: client2, get: { key: 1 } }
+  - { at: 2m20.361427s, client: client1, put: { key: 3, value: 1000168 } }
+  - { at: 2m20.428786s, client: client2, get: { key: 4 } }
+  - { at: 2m20.616686s, client: client1, cas: { key: 1, value: 1000169 } }
+  - { at: 2m20.852775s, client: client2, put: { key: 4, value: 2000171 } }
+  - { at: 2m21.034959s, client: client2, get: { key: 0 } }
+  - { at: 2m21.296383s, client: client1, cas: { key: 2, expected: 1000157, value: 1000170 } }
+  - { at: 2m21.375495s, client: client2, put: { key: 4, value: 2000172 } }
+  - { at: 2m21.492057s, client: client1, get: { key: 3 } }
+  - { at: 2m21.826331s, client: client1, put: { key: 4, value: 1000171 } }
+  - { at: 2m21.900845s, client: client1, cas: { key: 0, expected: 1000160, value: 1000172 } }
+  - { at: 2m22.026899s, client: client2, get: { key: 2 } }
+  - { at: 2m22.379766s, client: client2, get: { key: 3 } }
+  - { at: 2m22.430453s, client: client1, put: { key: 2, value: 1000173 } }
+  - { at: 2m22.490944s, client: client1, put: { key: 0, value: 1000174 } }
+  - { at: 2m22.756811s, client: client1, get: { key: 1 } }
+  - { at: 2m23.245367s, client: client2, put: { key: 0, value: 2000173 } }
+  - { at: 2m23.607413s, client: client1, put: { key: 4, value: 1000175 } }
+  - { at: 2m23.829303s, client: client1, put: { key: 3, value: 1000176 } }
+  - { at: 2m23.941894s, client: client2, put: { key: 0, value: 2000174 } }
+  - { at: 2m24.620854s, client: client1, get: { key: 2 } }
+  - { at: 2m24.673189s, client: client2, cas: { key: 0, expected: 2000174, value: 2000175 } }
+  - { at: 2m24.781604s, client: client2, put: { key: 3, value: 2000176 } }
+  - { at: 2m25.00095s, client: client2, get: { key: 2 } }
+  - { at: 2m25.091644s, client: client2, get: { key: 2 } }
+  - { at: 2m25.461964s, client: client1, get: { key: 2 } }
+  - { at: 2m25.568028s, client: client1, put: { key: 3, value: 1000177 } }
+  - { at: 2m25.77138s, client: client2, put: { key: 0, value: 2000177 } }
+  - { at: 2m25.864205s, client: client1, put: { key: 1, value: 1000178 } }
+  - { at: 2m25.896304s, client: client2, get: { key: 2 } }
+  - { at: 2m26.009469s, client: client2, cas: { key: 3, expected: 2000176, value: 2000178 } }
+  - { at: 2m26.236846s, client: client2, cas: { key: 3, expected: 2000178, value: 2000179 } }
+  - { at: 2m26.631374s, client: client1, get: { key: 1 } }
+  - { at: 2m26.81252s, client: client2, cas: { key: 0, expected: 2000177, value: 2000180 } }
+  - { at: 2m26.899747s, client: client2, get: { key: 3 } }
+  - { at: 2m27.101333s, client: client2, cas: { key: 3, expected: 2000179, value: 2000181 } }
+  - { at: 2m27.368544s, client: client1, cas: { key: 1, expected: 1000178, value: 1000179 } }
+  - { at: 2m27.714236s, client: client2, cas: { key: 1, expected: 2000170, value: 2000182 } }
+  - { at: 2m28.22013s, client: client1, put: { key: 3, value: 1000180 } }
+  - { at: 2m28.307891s, client: client2, put: { key: 4, value: 2000183 } }
+  - { at: 2m28.630158s, client: client1, put: { key: 1, value: 1000181 } }
+  - { at: 2m28.910307s, client: client2, put: { key: 0, value: 2000184 } }
+  - { at: 2m29.177295s, client: client2, get: { key: 4 } }
+  - { at: 2m29.429313s, client: client1, cas: { key: 3, value: 1000182 } }
+  - { at: 2m29.593404s, client: client2, get: { key: 2 } }
+  - { at: 2m30.260369s, client: client2, get: { key: 4 } }
+  - { at: 2m30.298038s, client: client1, put: { key: 2, value: 1000183 } }
+  - { at: 2m30.446884s, client: client1, put: { key: 1, value: 1000184 } }
+  - { at: 2m30.517006s, client: client2, get: { key: 3 } }
+  - { at: 2m30.724554s, client: client2, cas: { key: 2, expected: 2000168, value: 2000185 } }
+  - { at: 2m30.928013s, client: client1, get: { key: 4 } }
+  - { at: 2m31.465027s, client: client2, put: { key: 3, value: 2000186 } }
+  - { at: 2m31.76665s, client: client1, get: { key: 4 } }
+  - { at: 2m31.98809s, client: client1, put: { key: 0, value: 1000185 } }
+  - { at: 2m32.283065s, client: client1, get: { key: 3 } }
+  - { at: 2m32.363914s, client: client2, cas: { key: 1, expected: 2000182, value: 2000187 } }
+  - { at: 2m32.472168s, client: client1, get: { key: 3 } }
+  - { at: 2m32.637884s, client: client2, put: { key: 0, value: 2000188 } }
+  - { at: 2m32.703979s, client: client1, put: { key: 3, value: 1000186 } }
+  - { at: 2m33.31625s, client: client2, get: { key: 1 } }
+  - { at: 2m33.526584s, client: client2, cas: { key: 1, expected: 2000187, value: 2000189 } }
+  - { at: 2m33.551203s, client: client1, get: { key: 0 } }
+  - { at: 2m33.707284s, client: client1, cas: { key: 2, expected: 1000183, value: 1000187 } }
+  - { at: 2m33.771755s, client: client2, put: { key: 0, value: 2000190 } }
+  - { at: 2m33.909773s, client: client2, cas: { key: 1, expected: 2000189, value: 2000191 } }
+  - { at: 2m34.337023s, client: client1, get: { key: 4 } }
+  - { at: 2m34.650167s, client: client2, put: { key: 1, value: 2000192 } }
+  - { at: 2m35.258459s, client: client1, get: { key: 0 } }
+  - { at: 2m35.400113s, client: client2, get: { key: 1 } }
+  - { at: 2m35.559819s, client: client1, get: { key: 4 } }
+  - { at: 2m35.804797s, client: client2, cas: { key: 4, expected: 2000183, value: 2000193 } }
+  - { at: 2m35.829639s, client: client1, get: { key: 2 } }
+  - { at: 2m35.904497s, client: client1, get: { key: 3 } }
+  - { at: 2m35.976844s, client: client1, cas: { key: 0, expected: 1000185, value: 1000188 } }
+  - { at: 2m36.481544s, client: client1, put: { key: 1, value: 1000189 } }
+  - { at: 2m36.714524s, client: client2, get: { key: 2 } }
+  - { at: 2m37.095024s, client: client2, get: { key: 0 } }
+  - { at: 2m37.291583s, client: client1, put: { key: 1, value: 1000190 } }
+  - { at: 2m37.513574s, client: client2, put: { key: 2, value: 2000194 } }
+  - { at: 2m37.5587s, client: client1, get: { key: 2 } }
+  - { at: 2m38.249035s, client: client1, cas: { key: 3, expected: 1000186, value: 1000191 } }
+  - { at: 2m38.288173s, client: client2, get: { key: 3 } }
+  - { at: 2m38.90426s, client: client1, put: { key: 0, value: 1000192 } }
+  - { at: 2m39.14421s, client: client2, get: { key: 2 } }
+  - { at: 2m39.264809s, client: client1, get: { key: 3 } }
+  - { at: 2m39.781236s, client: client1, put: { key: 0, value: 1000193 } }
+  - { at: 2m39.812523s, client: client2, get: { key: 3 } }
+  - { at: 2m40.361224s, client: client1, get: { key: 1 } }
+  - { at: 2m40.693249s, client: client2, put: { key: 0, value: 2000195 } }
+  - { at: 2m40.741859s, client: client1, put: { key: 2, value: 1000194 } }
+  - { at: 2m40.88697s, client: client2, cas: { key: 0, expected: 2000195, value: 2000196 } }
+  - { at: 2m40.989927s, client: client2, put: { key: 1, value: 2000197 } }
+  - { at: 2m41.346714s, client: client1, cas: { key: 4, expected: 1000175, value: 1000195 } }
+  - { at: 2m41.611123s, client: client2, put: { key: 2, value: 2000198 } }
+  - { at: 2m41.639022s, client: client1, put: { key: 0, value: 1000196 } }
+  - { at: 2m41.807966s, client: client2, put: { key: 0, value: 2000199 } }
+  - { at: 2m42.214636s, client: client1, get: { key: 3 } }
+  - { at: 2m42.707839s, client: client2, put: { key: 1, value: 2000200 } }
+  - { at: 2m42.890574s, client: client2, put: { key: 2, value: 2000201 } }
+  - { at: 2m43.077414s, client: client1, put: { key: 0, value: 1000197 } }
+  - { at: 2m43.170741s, client: client2, put: { key: 1, value: 2000202 } }
+  - { at: 2m43.681314s, client: client2, get: { key: 3 } }
+  - { at: 2m44.01112s, client: client1, put: { key: 1, value: 1000198 } }
+  - { at: 2m44.196169s, client: client2, get: { key: 3 } }
+  - { at: 2m44.280299s, client: client2, get: { key: 1 } }
+  - { at: 2m44.561135s, client: client2, get: { key: 1 } }
+  - { at: 2m44.66746s, client: client1, get: { key: 0 } }
+  - { at: 2m45.29717s, client: client2, get: { key: 3 } }
+  - { at: 2m45.374819s, client: client1, get: { key: 2 } }
+  - { at: 2m45.729608s, client: client2, put: { key: 3, value: 2000203 } }
+  - { at: 2m46.126241s, client: client2, put: { key: 0, value: 2000204 } }
+  - { at: 2m46.155984s, client: client1, put: { key: 2, value: 1000199 } }
+  - { at: 2m46.968717s, client: client2, cas: { key: 1, expected: 2000202, value: 2000205 } }
+  - { at: 2m47.041159s, client: client1, get: { key: 3 } }
+  - { at: 2m47.274306s, client: client2, get: { key: 1 } }
+  - { at: 2m47.768717s, client: client2, cas: { key: 4, value: 2000206 } }
+  - { at: 2m47.82856s, client: client1, put: { key: 2, value: 1000200 } }
+  - { at: 2m48.088034s, client: client2, cas: { key: 3, expected: 2000203, value: 2000207 } }
+  - { at: 2m48.581197s, client: client1, get: { key: 0 } }
+  - { at: 2m48.689211s, client: client1, put: { key: 4, value: 1000201 } }
+  - { at: 2m48.927901s, client: client2, get: { key: 1 } }
+  - { at: 2m49.331364s, client: client2, get: { key: 0 } }
+  - { at: 2m49.422923s, client: client1, cas: { key: 4, expected: 1000201, value: 1000202 } }
+  - { at: 2m49.605568s, client: client1, get: { key: 0 } }
+  - { at: 2m49.727171s, client: client1, cas: { key: 3, expected: 1000203, value: 1000203 } }
+  - { at: 2m50.030536s, client: client2, cas: { key: 0, expected: 2000204, value: 2000208 } }
+  - { at: 2m50.206993s, client: client2, put: { key: 3, value: 2000209 } }
+  - { at: 2m50.20869s, client: client1, get: { key: 4 } }
+  - { at: 2m50.610056s, client: client2, get: { key: 3 } }
+  - { at: 2m50.819363s, client: client1, get: { key: 0 } }
+  - { at: 2m50.900123s, client: client2, put: { key: 2, value: 2000210 } }
+  - { at: 2m51.442221s, client: client1, put: { key: 0, value: 1000204 } }
+  - { at: 2m51.533843s, client: client2, put: { key: 1, value: 2000211 } }
+  - { at: 2m51.536512s, client: client1, get: { key: 2 } }
+  - { at: 2m51.958247s, client: client1, get: { key: 4 } }
+  - { at: 2m52.197551s, client: client1, put: { key: 1, value: 1000205 } }
+  - { at: 2m52.233759s, client: client2, get: { key: 4 } }
+  - { at: 2m52.562843s, client: client1, put: { key: 4, value: 1000206 } }
+  - { at: 2m52.93233s, client: client2, put: { key: 2, value: 2000212 } }
+  - { at: 2m53.409454s, client: client1, get: { key: 1 } }
+  - { at: 2m53.486168s, client: client2, cas: { key: 3, expected: 2000209, value: 2000213 } }
+  - { at: 2m53.881306s, client: client1, cas: { key: 2, expected: 1000200, value: 1000207 } }
+  - { at: 2m54.147661s, client: client1, put: { key: 4, value: 1000208 } }
+  - { at: 2m54.291559s, client: client2, put: { key: 4, value: 2000214 } }
+  - { at: 2m54.558104s, client: client1, get: { key: 2 } }
+  - { at: 2m54.622927s, client: client2, cas: { key: 0, expected: 2000208, value: 2000215 } }
+  - { at: 2m54.715828s, client: client1, cas: { key: 2, expected: 1000207, value: 1000209 } }
+  - { at: 2m54.946656s, client: client1, put: { key: 4, value: 1000210 } }
+  - { at: 2m55.26495s, client: client2, cas: { key: 3, expected: 2000213, value: 2000216 } }
+  - { at: 2m55.891314s, client: client1, get: { key: 3 } }
+  - { at: 2m55.923563s, client: client2, put: { key: 0, value: 2000217 } }
+  - { at: 2m56.319295s, client: client1, cas: { key: 2, expected: 1000209, value: 1000211 } }
+  - { at: 2m56.476473s, client: client1, put: { key: 2, value: 1000212 } }
+  - { at: 2m56.863352s, client: client2, get: { key: 0 } }
+  - { at: 2m56.93792s, client: client1, get: { key: 0 } }
+  - { at: 2m57.025888s, client: client1, put: { key: 0, value: 1000213 } }
+  - { at: 2m57.261075s, client: client1, cas: { key: 0, value: 1000214 } }
+  - { at: 2m57.399783s, client: client1, put: { key: 0, value: 1000215 } }
+  - { at: 2m57.485717s, client: client2, get: { key: 4 } }
+  - { at: 2m57.924326s, client: client2, get: { key: 2 } }
+  - { at: 2m57.967918s, client: client1, cas: { key: 4, expected: 1000216, value: 1000216 } }
+  - { at: 2m58.272818s, client: client2, cas: { key: 1, expected: 2000211, value: 2000218 } }
+  - { at: 2m58.397704s, client: client2, get: { key: 1 } }
+  - { at: 2m58.544278s, client: client1, get: { key: 3 } }
+  - { at: 2m58.827607s, client: client1, cas: { key: 1, expected: 1000217, value: 1000217 } }
+  - { at: 2m59.024843s, client: client1, get: { key: 1 } }
+  - { at: 2m59.030271s, client: client2, get: { key: 4 } }
+  - { at: 2m59.143291s, client: client1, put: { key: 1, value: 1000218 } }
+  - { at: 2m59.856091s, client: client1, put: { key: 2, value: 1000219 } }
+  - { at: 2m59.905056s, client: client2, cas: { key: 0, expected: 2000217, value: 2000219 } }
+  - { at: 3m0.065662s, client: client2, get: { key: 4 } }
+  - { at: 3m0.438031s, client: client2, put: { key: 0, value: 2000220 } }
+  - { at: 3m0.717408s, client: client1, get: { key: 2 } }
+  - { at: 3m0.882426s, client: client2, cas: { key: 3, expected: 2000216, value: 2000221 } }
+  - { at: 3m1.146434s, client: client2, put: { key: 4, value: 2000222 } }
+  - { at: 3m1.607077s, client: client2, get: { key: 0 } }
+  - { at: 3m1.613886s, client: client1, put: { key: 2, value: 1000220 } }
+  - { at: 3m1.816509s, client: client2, put: { key: 4, value: 2000223 } }
+  - { at: 3m2.262184s, client: client1, get: { key: 3 } }
+  - { at: 3m2.468583s, client: client2, get: { key: 1 } }
+  - { at: 3m2.587724s, client: client1, cas: { key: 1, value: 1000221 } }
+  - { at: 3m2.887316s, client: client2, put: { key: 1, value: 2000224 } }
+  - { at: 3m3.263673s, client: client2, put: { key: 3, value: 2000225 } }
+  - { at: 3m3.458407s, client: client1, put: { key: 1, value: 1000222 } }
+  - { at: 3m3.792983s, client: client2, get: { key: 0 } }
+  - { at: 3m4.26672s, client: client2, get: { key: 1 } }
+  - { at: 3m4.280867s, client: client1, cas: { key: 3, expected: 1000203, value: 1000223 } }
+  - { at: 3m4.548668s, client: client1, get: { key: 2 } }
+  - { at: 3m4.834611s, client: client2, get: { key: 2 } }
+  - { at: 3m4.894107s, client: client2, cas: { key: 1, expected: 2000224, value: 2000226 } }
+  - { at: 3m5.233321s, client: client1, get: { key: 2 } }
+  - { at: 3m5.353576s, client: client1, cas: { key: 3, expected: 1000223, value: 1000224 } }
+  - { at: 3m5.482261s, client: client1, get: { key: 2 } }
+  - { at: 3m5.80992s, client: client2, get: { key: 4 } }
+  - { at: 3m6.140093s, client: client1, cas: { key: 4, expected: 1000216, value: 1000225 } }
+  - { at: 3m6.223001s, client: client1, get: { key: 3 } }
+  - { at: 3m6.425223s, client: client1, get: { key: 3 } }
+  - { at: 3m6.547963s, client: client2, put: { key: 0, value: 2000227 } }
+  - { at: 3m6.608493s, client: client1, put: { key: 1, value: 1000226 } }
+  - { at: 3m6.705182s, client: client2, put: { key: 0, value: 2000228 } }
+  - { at: 3m6.739322s, client: client1, get: { key: 1 } }
+  - { at: 3m7.105862s, client: client1, put: { key: 4, value: 1000227 } }
+  - { at: 3m7.638415s, client: client2, get: { key: 2 } }
+  - { at: 3m7.874708s, client: client2, cas: { key: 0, expected: 2000228, value: 2000229 } }
+  - { at: 3m8.028687s, client: client1, put: { key: 0, value: 1000228 } }
+  - { at: 3m8.255644s, client: client2, cas: { key: 4, expected: 2000223, value: 2000230 } }
+  - { at: 3m8.422402s, client: client2, get: { key: 4 } }
+  - { at: 3m8.505147s, client: client1, put: { key: 1, value: 1000229 } }
+  - { at: 3m8.726096s, client: client2, put: { key: 2, value: 2000231 } }
+  - { at: 3m8.865157s, client: client2, get: { key: 4 } }
+  - { at: 3m8.995009s, client: client1, put: { key: 0, value: 1000230 } }
+  - { at: 3m9.560008s, client: client1, put: { key: 4, value: 1000231 } }
+  - { at: 3m9.606267s, client: client2, put: { key: 4, value: 2000232 } }
+  - { at: 3m10.228326s, client: client1, get: { key: 3 } }
+  - { at: 3m10.436479s, client: client2, put: { key: 1, value: 2000233 } }
+  - { at: 3m10.919336s, client: client2, cas: { key: 2, expected: 2000231, value: 2000234 } }
+  - { at: 3m11.135873s, client: client1, cas: { key: 3, expected: 1000224, value: 1000232 } }
+  - { at: 3m11.597967s, client: client2, put: { key: 3, value: 2000235 } }
+  - { at: 3m11.984915s, client: client1, cas: { key: 1, expected: 1000229, value: 1000233 } }
+  - { at: 3m12.080189s, client: client2, get: { key: 2 } }
+  - { at: 3m12.347852s, client: client2, put: { key: 0, value: 2000236 } }
+  - { at: 3m12.417474s, client: client2, put: { key: 0, value: 2000237 } }
+  - { at: 3m12.435249s, client: client1, get: { key: 3 } }
+  - { at: 3m12.488822s, client: client1, get: { key: 4 } }
+  - { at: 3m13.265387s, client: client2, get: { key: 2 } }
+  - { at: 3m13.389901s, client: client2, put: { key: 4, value: 2000238 } }
+  - { at: 3m13.41773s, client: client1, put: { key: 4, value: 1000234 } }
+  - { at: 3m13.582524s, client: client1, cas: { key: 3, expected: 1000232, value: 1000235 } }
+  - { at: 3m13.660884s, client: client1, cas: { key: 0, expected: 1000230, value: 1000236 } }
+  - { at: 3m14.068715s, client: client2, cas: { key: 3, expected: 2000235, value: 2000239 } }
+  - { at: 3m14.17977s, client: client1, cas: { key: 0, value: 1000237 } }
+  - { at: 3m14.594211s, client: client1, put: { key: 3, value: 1000238 } }
+  - { at: 3m14.785425s, client: client2, put: { key: 0, value: 2000240 } }
+  - { at: 3m15.0088s, client: client1, get: { key: 3 } }
+  - { at: 3m15.06001s, client: client2, put: { key: 1, value: 2000241 } }
+  - { at: 3m15.520346s, client: client1, put: { key: 3, value: 1000239 } }
+  - { at: 3m15.714701s, client: client1, get: { key: 0 } }
+  - { at: 3m15.926578s, client: client2, get: { key: 2 } }
+  - { at: 3m16.062238s, client: client2, get: { key: 0 } }
+  - { at: 3m16.654564s, client: client1, get: { key: 1 } }
+  - { at: 3m16.705038s, client: client2, get: { key: 2 } }
+  - { at: 3m16.998592s, client: client1, put: { key: 1, value: 1000240 } }
+  - { at: 3m17.11032s, client: client1, get: { key: 4 } }
+  - { at: 3m17.312184s, client: client1, get: { key: 1 } }
+  - { at: 3m17.528217s, client: client1, get: { key: 2 } }
+  - { at: 3m17.546064s, client: client2, put: { key: 2, value: 2000242 } }
+  - { at: 3m17.772774s, client: client1, get: { key: 2 } }
+  - { at: 3m17.854217s, client: client2, get: { key: 1 } }
+  - { at: 3m18.381938s, client: client2, get: { key: 2 } }
+  - { at: 3m18.475767s, client: client1, get: { key: 0 } }
+  - { at: 3m18.740251s, client: client2, cas: { key: 0, expected: 2000243, value: 2000243 } }
+  - { at: 3m19.108707s, client: client1, put: { key: 0, value: 1000241 } }
+  - { at: 3m19.255332s, client: client2, get: { key: 1 } }
+  - { at: 3m19.462128s, client: client2, get: { key: 2 } }
+  - { at: 3m19.810457s, client: client2, get: { key: 1 } }
+  - { at: 3m19.997791s, client: client1, put: { key: 0, value: 1000242 } }
+  - { at: 3m20.530137s, client: client2, put: { key: 0, value: 2000244 } }
+  - { at: 3m20.60944s, client: client1, put: { key: 3, value: 1000243 } }
+  - { at: 3m21.042295s, client: client1, put: { key: 3, value: 1000244 } }
+  - { at: 3m21.353331s, client: client2, cas: { key: 4, expected: 2000238, value: 2000245 } }
+  - { at: 3m21.418013s, client: client2, put: { key: 1, value: 2000246 } }
+  - { at: 3m21.844772s, client: client1, get: { key: 0 } }
+  - { at: 3m22.194671s, client: client2, cas: { key: 4, expected: 2000245, value: 2000247 } }
+  - { at: 3m22.220466s, client: client1, put: { key: 4, value: 1000245 } }
+  - { at: 3m22.787283s, client: client1, get: { key: 4 } }
+  - { at: 3m22.915817s, client: client2, get: { key: 0 } }
+  - { at: 3m23.390329s, client: client1, get: { key: 1 } }
+  - { at: 3m23.59427s, client: client1, get: { key: 3 } }
+  - { at: 3m23.816598s, client: client2, cas: { key: 4, expected: 2000247, value: 2000248 } }
+  - { at: 3m23.897638s, client: client1, put: { key: 1, value: 1000246 } }
+  - { at: 3m24.073465s, client: client1, cas: { key: 0, expected: 1000242, value: 1000247 } }
+  - { at: 3m24.464667s, client: client2, get: { key: 2 } }
+  - { at: 3m24.699242s, client: client2, put: { key: 0, value: 2000249 } }
+  - { at: 3m24.774348s, client: client1, put: { key: 1, value: 1000248 } }
+  - { at: 3m25.483472s, client: client2, get: { key: 1 } }
+  - { at: 3m25.669227s, client: client2, put: { key: 1, value: 2000250 } }
+  - { at: 3m25.675194s, client: client1, cas: { key: 0, expected: 1000247, value: 1000249 } }
+  - { at: 3m26.085276s, client: client1, put: { key: 4, value: 1000250 } }
+  - { at: 3m26.276536s, client: client2, cas: { key: 2, expected: 2000242, value: 2000251 } }
+  - { at: 3m26.6068s, client: client1, get: { key: 4 } }
+  - { at: 3m26.983432s, client: client2, get: { key: 1 } }
+  - { at: 3m27.243182s, client: client1, get: { key: 0 } }
+  - { at: 3m27.34686s, client: client2, cas: { key: 3, expected: 2000239, value: 2000252 } }
+  - { at: 3m27.711707s, client: client1, put: { key: 3, value: 1000251 } }
+  - { at: 3m27.762106s, client: client2, put: { key: 0, value: 2000253 } }
+  - { at: 3m28.024738s, client: client1, cas: { key: 1, expected: 1000248, value: 1000252 } }
+  - { at: 3m28.572949s, client: client2, get: { key: 1 } }
+  - { at: 3m28.618594s, client: client1, get: { key: 0 } }
+  - { at: 3m28.998561s, client: client2, get: { key: 1 } }
+  - { at: 3m29.089246s, client: client1, get: { key: 1 } }
+  - { at: 3m29.546976s, client: client2, cas: { key: 4, value: 2000254 } }
+  - { at: 3m30.034881s, client: client1, cas: { key: 3, value: 1000253 } }
+  - { at: 3m30.365995s, client: client2, put: { key: 2, value: 2000255 } }
+  - { at: 3m30.42984s, client: client1, get: { key: 0 } }
+  - { at: 3m30.65198s, client: client2, get: { key: 2 } }
+  - { at: 3m30.875137s, client: client1, get: { key: 0 } }
+  - { at: 3m31.062788s, client: client2, put: { key: 1, value: 2000256 } }
+  - { at: 3m31.371567s, client: client1, put: { key: 0, value: 1000254 } }
+  - { at: 3m31.680306s, client: client2, cas: { key: 3, expected: 2000252, value: 2000257 } }
+  - { at: 3m32.009961s, client: client2, cas: { key: 1, expected: 2000256, value: 2000258 } }
+  - { at: 3m32.050126s, client: client1, get: { key: 3 } }
+  - { at: 3m32.291097s, client: client2, cas: { key: 0, expected: 2000253, value: 2000259 } }
+  - { at: 3m32.829566s, client: client2, cas: { key: 2, value: 2000260 } }
+  - { at: 3m32.997932s, client: client1, get: { key: 1 } }
+  - { at: 3m33.07656s, client: client2, put: { key: 1, value: 2000261 } }
+  - { at: 3m33.14578s, client: client1, get: { key: 1 } }
+  - { at: 3m33.685009s, client: client2, cas: { key: 2, expected: 2000260, value: 2000262 } }
+  - { at: 3m33.940073s, client: client1, cas: { key: 4, expected: 1000250, value: 1000255 } }
+  - { at: 3m34.531071s, client: client2, get: { key: 0 } }
+  - { at: 3m34.721924s, client: client1, put: { key: 3, value: 1000256 } }
+  - { at: 3m35.235065s, client: client1, get: { key: 3 } }
+  - { at: 3m35.27618s, client: client2, put: { key: 4, value: 2000263 } }
+  - { at: 3m35.333621s, client: client2, put: { key: 0, value: 2000264 } }
+  - { at: 3m35.682333s, client: client2, put: { key: 3, value: 2000265 } }
+  - { at: 3m35.690017s, client: client1, cas: { key: 4, expected: 1000257, value: 1000257 } }
+  - { at: 3m35.855951s, client: client2, cas: { key: 1, expected: 2000261, value: 2000266 } }
+  - { at: 3m35.9463s, client: client2, put: { key: 0, value: 2000267 } }
+  - { at: 3m36.229693s, client: client1, put: { key: 4, value: 1000258 } }
+  - { at: 3m36.414182s, client: client1, put: { key: 0, value: 1000259 } }
+  - { at: 3m36.71321s, client: client2, put: { key: 1, value: 2000268 } }
+  - { at: 3m37.182706s, client: client2, put: { key: 2, value: 2000269 } }
+  - { at: 3m37.262413s, client: client1, put: { key: 3, value: 1000260 } }
+  - { at: 3m38.029811s, client: client2, get: { key: 1 } }
+  - { at: 3m38.111175s, client: client1, get: { key: 2 } }
+  - { at: 3m38.191791s, client: client1, cas: { key: 3, expected: 1000261, value: 1000261 } }
+  - { at: 3m38.302433s, client: client1, get: { key: 3 } }
+  - { at: 3m38.509403s, client: client2, put: { key: 0, value: 2000270 } }
+  - { at: 3m38.714887s, client: client1, cas: { key: 3, expected: 1000261, value: 1000262 } }
+  - { at: 3m39.282449s, client: client1, get: { key: 1 } }
+  - { at: 3m39.299462s, client: client2, put: { key: 2, value: 2000271 } }
+  - { at: 3m39.667637s, client: client2, get: { key: 3 } }
+  - { at: 3m39.90564s, client: client1, get: { key: 1 } }
+  - { at: 3m40.294674s, client: client1, get: { key: 3 } }
+  - { at: 3m40.314659s, client: client2, put: { key: 0, value: 2000272 } }
+  - { at: 3m40.64366s, client: client2, put: { key: 0, value: 2000273 } }
+  - { at: 3m40.826264s, client: client1, get: { key: 0 } }
+  - { at: 3m41.305626s, client: client1, put: { key: 0, value: 1000263 } }
+  - { at: 3m41.520997s, client: client2, get: { key: 3 } }
+  - { at: 3m42.114057s, client: client1, put: { key: 4, value: 1000264 } }
+  - { at: 3m42.408708s, client: client2, cas: { key: 2, expected: 2000271, value: 2000274 } }
+  - { at: 3m42.899259s, client: client1, get: { key: 0 } }
+  - { at: 3m43.287705s, client: client2, put: { key: 3, value: 2000275 } }
+  - { at: 3m43.307818s, client: client1, put: { key: 0, value: 1000265 } }
+  - { at: 3m43.389637s, client: client1, put: { key: 1, value: 1000266 } }
+  - { at: 3m43.914439s, client: client1, get: { key: 0 } }
+  - { at: 3m44.201733s, client: client2, put: { key: 4, value: 2000276 } }
+  - { at: 3m44.505671s, client: client1, get: { key: 1 } }
+  - { at: 3m44.65988s, client: client1, put: { key: 0, value: 1000267 } }
+  - { at: 3m45.130161s, client: client2, get: { key: 3 } }
+  - { at: 3m45.442254s, client: client1, put: { key: 3, value: 1000268 } }
+  - { at: 3m45.842718s, client: client2, put: { key: 1, value: 2000277 } }
+  - { at: 3m46.041869s, client: client1, get: { key: 4 } }
+  - { at: 3m46.177704s, client: client2, put: { key: 0, value: 2000278 } }
+  - { at: 3m46.269421s, client: client1, cas: { key: 3, value: 1000269 } }
+  - { at: 3m46.426749s, client: client2, put: { key: 3, value: 2000279 } }
+  - { at: 3m46.491393s, client: client2, cas: { key: 3, expected: 2000279, value: 2000280 } }
+  - { at: 3m46.579734s, client: client2, put: { key: 2, value: 2000281 } }
+  - { at: 3m46.726314s, client: client2, get: { key: 2 } }
+  - { at: 3m46.768632s, client: client1, get: { key: 0 } }
+  - { at: 3m47.0171s, client: client1, get: { key: 3 } }
+  - { at: 3m47.088642s, client: client1, get: { key: 4 } }
+  - { at: 3m47.667767s, client: client2, put: { key: 4, value: 2000282 } }
+  - { at: 3m47.727712s, client: client1, put: { key: 2, value: 1000270 } }
+  - { at: 3m48.106443s, client: client1, put: { key: 2, value: 1000271 } }
+  - { at: 3m48.488013s, client: client1, cas: { key: 4, value: 1000272 } }
+  - { at: 3m48.564553s, client: client2, get: { key: 0 } }
+  - { at: 3m48.686585s, client: client1, get: { key: 1 } }
+  - { at: 3m49.049976s, client: client1, put: { key: 3, value: 1000273 } }
+  - { at: 3m49.289723s, client: client2, get: { key: 0 } }
+  - { at: 3m49.705316s, client: client1, get: { key: 0 } }
+  - { at: 3m49.82674s, client: client1, get: { key: 4 } }
+  - { at: 3m50.193079s, client: client2, get: { key: 0 } }
+  - { at: 3m50.296035s, client: client1, put: { key: 0, value: 1000274 } }
+  - { at: 3m50.33863s, client: client2, put: { key: 2, value: 2000283 } }
+  - { at: 3m50.588267s, client: client1, put: { key: 0, value: 1000275 } }
+  - { at: 3m50.70978s, client: client2, put: { key: 2, value: 2000284 } }
+  - { at: 3m50.814754s, client: client1, put: { key: 1, value: 1000276 } }
+  - { at: 3m51.127495s, client: client2, get: { key: 4 } }
+  - { at: 3m51.318043s, client: client2, put: { key: 1, value: 2000285 } }
+  - { at: 3m51.593875s, client: client1, get: { key: 2 } }
+  - { at: 3m52.028935s, client: client2, put: { key: 1, value: 2000286 } }
+  - { at: 3m52.108733s, client: client1, get: { key: 4 } }
+  - { at: 3m52.366589s, client: client1, get: { key: 2 } }
+  - { at: 3m52.575022s, client: client2, get: { key: 1 } }
+  - { at: 3m52.831598s, client: client1, put: { key: 0, value: 1000277 } }
+  - { at: 3m53.11925s, client: client2, get: { key: 0 } }
+  - { at: 3m53.169573s, client: client2, get: { key: 1 } }
+  - { at: 3m53.729985s, client: client1, put: { key: 4, value: 1000278 } }
+  - { at: 3m54.032996s, client: client2, put: { key: 3, value: 2000287 } }
+  - { at: 3m54.584821s, client: client1, put: { key: 4, value: 1000279 } }
+  - { at: 3m54.705413s, client: client2, get: { key: 0 } }
+  - { at: 3m55.36982s, client: client1, put: { key: 2, value: 1000280 } }
+  - { at: 3m55.487527s, client: client2, get: { key: 2 } }
+  - { at: 3m56.149372s, client: client2, get: { key: 3 } }
+  - { at: 3m56.250092s, client: client1, cas: { key: 3, expected: 1000281, value: 1000281 } }
+  - { at: 3m56.619945s, client: client2, cas: { key: 0, expected: 2000278, value: 2000288 } }
+  - { at: 3m56.776949s, client: client1, put: { key: 3, value: 1000282 } }
+  - { at: 3m56.868085s, client: client2, put: { key: 2, value: 2000289 } }
+  - { at: 3m57.693638s, client: client2, get: { key: 1 } }
+  - { at: 3m57.725012s, client: client1, put: { key: 3, value: 1000283 } }
+  - { at: 3m58.336824s, client: client2, cas: { key: 2, expected: 2000289, value: 2000290 } }
+  - { at: 3m58.512368s, client: client1, put: { key: 3, value: 1000284 } }
+  - { at: 3m58.825133s, client: client2, put: { key: 4, value: 2000291 } }
+  - { at: 3m58.903814s, client: client2, cas: { key: 3, expected: 2000287, value: 2000292 } }
+  - { at: 3m59.058994s, client: client1, get: { key: 2 } }
+  - { at: 3m59.199875s, client: client2, put: { key: 2, value: 2000293 } }
+  - { at: 3m59.259685s, client: client2, put: { key: 4, value: 2000294 } }
+  - { at: 3m59.878084s, client: client2, get: { key: 0 } }
+  - { at: 3m59.918805s, client: client1, get: { key: 3 } }
+properties: [ acknowledged-is-durable ]
