@@ -46,6 +46,9 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     scenario: null,
     before: { 'check-config ctrl1.yaml': [`cp ${PACKAGE}/docs/examples/openziti.yaml ctrl1.yaml`] },
   },
+  'docs/cluster/deployment.md': {
+    before: { 'vitest run': ["sed -i 's|^system: controllers|system: ./knows-leader.ts|' prod.yaml"] },
+  },
   'docs/real-machines/live.md': {
     scenario: null,
     elsewhere: [
