@@ -282,3 +282,18 @@ it('a backup never overwrites a file, and a restore accepts only a complete back
   expect(await readFile(restored?.kept ?? '', 'utf8')).toBe('damaged');
   expect(await (await local.start('a')).read('all')).toEqual(['kept']);
 });
+
+it('a recovery can be undone although the clock is behind the recovery before it', async () => {
+  const local = await LocalMembers.named('a');
+  const settings = local.settings('a');
+  const member = await local.start('a');
+  await member.propose('word');
+  await member.stop();
+  await recoverMember(settings, yes);
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 60_000);
+  onTestFinished(() => clock.mockRestore());
+  const wrong = await recoverMember(settings, yes);
+  await writeFile(local.path('a/member.state'), await readFile(wrong?.kept ?? ''));
+  const undone = await recoverMember(settings, yes);
+  expect(undone?.kept).not.toBe(wrong?.kept);
+});

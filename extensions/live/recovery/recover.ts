@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { configurationAt, termAt } from '../../../core/raft/index.ts';
@@ -90,10 +91,16 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     if (!(await confirm(plan))) return null;
     const alone = withOnlyVoter(source.raft, nodeNumber(identity.id));
     const { ids = [], generations = [] } = source.predecessors ?? {};
-    const generation = generationAfter(
-      { ids: [...own.ids, ...ids], named, generations: [...own.generations, successor, ...generations] },
-      { id: alone.incarnation, by: identity.id, now: Date.now() },
-    );
+    const replaced = {
+      ids: [...own.ids, ...ids],
+      named,
+      generations: [...own.generations, successor, ...generations],
+    };
+    const after = (now: number): Generation =>
+      generationAfter(replaced, { id: alone.incarnation, by: identity.id, now });
+    let generation = after(Date.now());
+    // With a clock that is behind, the recovery that undoes another would get its time, and so the names of its files.
+    while (existsSync(keptName(format.path, generation.at))) generation = after(generation.at + 1);
     const kept = keptName(format.path, generation.at);
     if (content !== null) await writeNewFile(kept, content);
     await preserveMachineFiles(folder, generation.at);
