@@ -29,7 +29,7 @@ const EVENTS: readonly Event[] = [
 
 /** The first member runs the next version, also without saying so. The other may have to lead, and is suspended until the end if a new command succeeds. */
 const upgrade: Event = (plan, at, host, other) => {
-  plan.call(at - 6 * SECOND, host, 'upgradeService', plan.random.chance(0.7));
+  plan.call(at - 6 * SECOND, host, 'upgradeService', plan.random.chance(0.7), false);
   plan.call(at - SECOND, CLIENT, 'transferTo', plan.random.pick([host, other, other]));
   for (const each of [host, other])
     if (plan.random.chance(0.5))

@@ -11,7 +11,7 @@ import type { ApiResponse } from '../api-client.ts';
 import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
 import { check } from '../observations.ts';
 import { join, listed, mayStartSecondCluster, recordCluster, repairSecondCluster } from './joining.ts';
-import { goDown, isDeclared, outageEnded, upgradeService } from './service-version.ts';
+import { goDown, isDeclared, outageEnded, upgradeService, writesNewCommands } from './service-version.ts';
 import { plainStore, streamingStore } from './store-machines.ts';
 import type { Store } from './store-machines.ts';
 import { DATA, supervise } from './supervisor.ts';
@@ -56,7 +56,9 @@ function start(): Promise<RaftMember<Store>> {
 const isInDoubt = ({ voters }: RaftMember<Store>): boolean => mayStartSecondCluster && voters.length <= 1;
 
 async function respond(member: RaftMember<Store>, request: IncomingMessage): Promise<ApiResponse> {
-  const [, resource, key = '', kind = isDeclared ? 'new-put' : 'put'] = String(request.url).split(/[/?]/);
+  const [, resource, key = '', kind = writesNewCommands ? 'new-put' : 'put'] = String(request.url).split(
+    /[/?]/,
+  );
   if (resource === 'store' && isInDoubt(member)) return { status: 503, text: 'the member has not rejoined' };
   const ok = (data: unknown): ApiResponse => ({ status: 200, text: JSON.stringify({ data }) });
   switch (`${request.method} ${resource}`) {
