@@ -1,0 +1,13 @@
+name: preferred-gives-away
+summary: a known bug
+seed: 1
+system: controllers
+cluster: { nodes: 4, preferredLeaders: 2 }
+network: { latency: 10ms..100ms }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 0, rate: 0/s, keys: 2, attemptTimeout: 5s, backoff: 50ms..200ms }
+duration: 28.098785s
+recovery: 0s
+faults: []
+requests: []
+properties: [ hands-over-to-preferred ]

@@ -1,0 +1,12 @@
+name: prevote-counted-as-vote
+summary: a known bug
+seed: 1
+cluster: { nodes: 4, config: { raft: { heartbeatTimeout: 977.453ms } } }
+network: { order: fifo }
+disk: { latency: 0s }
+workload: { clients: 0, rate: 0/s }
+duration: 1.181016s
+recovery: 0s
+faults: []
+requests: []
+properties: [ vote-sound ]
