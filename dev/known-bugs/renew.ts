@@ -18,6 +18,9 @@ const OTHER_SEEDS = 20;
 /** The last seed of the bug's own scenario that is tried. */
 const LAST_SEED = 400;
 
+/** The most faults and requests that a file lists. */
+const MAX_ITEMS = 60;
+
 /** Yields the texts that may show a bug, the cheapest first. */
 function* proposals(bug: Mutant, patched: PatchedCluster): Generator<string> {
   for (let seed = 1; seed <= OTHER_SEEDS; seed += 1)
@@ -25,17 +28,22 @@ function* proposals(bug: Mutant, patched: PatchedCluster): Generator<string> {
   const scenario = scenarioNamed(bug.scenario);
   const search = { scenario, lastSeed: LAST_SEED, properties: propertiesOf(bug) ?? undefined };
   for (const { seed, property } of failingSeeds(patched, search)) {
-    // A regression is small already.
-    if (bug.scenario.endsWith('.yaml'))
-      yield textOf(bug, { scenario: { ...scenario, properties: [property] }, seed });
-    for (const candidate of patched.shrunkFailures(scenario, seed, property)) yield textOf(bug, candidate);
+    // A regression is small already. Any other scenario is stored as it is only if its failure stays large.
+    const shrunk = bug.scenario.endsWith('.yaml') ? [] : patched.shrunkFailures(scenario, seed, property);
+    for (const candidate of shrunk.filter(isSmall)) yield textOf(bug, candidate);
+    const { exercise: _exercise, requirements: _requirements, ...rest } = scenario;
+    yield textOf(bug, { scenario: { ...rest, properties: [property] }, seed });
   }
+}
+
+function isSmall({ scenario: { faults = [], requests = [] } }: Candidate): boolean {
+  return faults.length + requests.length <= MAX_ITEMS;
 }
 
 /** Prints a scenario with one line for each key, fault and request. */
 function textOf({ id }: Mutant, { scenario, seed }: Candidate): string {
   const document = parseDocument(printScenario({ ...scenario, name: id, summary: 'a known bug', seed }));
-  for (const key of ['cluster', 'network', 'disk', 'workload', 'balancer', 'discovery']) {
+  for (const key of ['cluster', 'network', 'disk', 'workload', 'balancer', 'discovery', 'chaos']) {
     const section = document.get(key, true);
     if (isCollection(section)) section.flow = true;
   }

@@ -29,20 +29,31 @@ export function categoryOf(property: string): Category {
   return ALL_PROPERTIES.find(({ id }) => id === property)?.kind === 'eventually' ? 'liveness' : 'safety';
 }
 
+/** The options that select known bugs and their runs. */
+interface Selection {
+  readonly seed: string;
+  readonly seeds?: string;
+  readonly only?: readonly string[];
+}
+
 /**
- * Returns the known bugs of a category, in an order that `order` decides. With `seeds`, those search each bug's own scenario
+ * Returns the known bugs of a category, in an order that `seed` decides. With `seeds`, those search each bug's own scenario
  * for the properties of the category that it names. Without, each has its stored scenario.
  */
-export function knownBugs(category: Category, order: string, seeds: string | undefined): readonly Bug[] {
+export function knownBugs(category: Category, { seed: order, seeds, only }: Selection): readonly Bug[] {
   const positionOf = ({ name }: Bug): string => createHash('sha256').update(`${order} ${name}`).digest('hex');
-  return BUGS.flatMap((mutant) => {
-    const { id: name, scenario } = mutant;
-    const search = seeds === undefined ? storedFailure(name) : { scenario, seeds };
-    const named = 'property' in search ? [search.property] : (propertiesOf(mutant) ?? []);
-    const ids = named.filter((id) => categoryOf(id) === category);
-    const sources = mutatedSources(name);
-    return ids.length === 0 || sources === null ? [] : [{ ...search, name, sources, properties: ids.join() }];
-  }).sort((a, b) => (positionOf(a) < positionOf(b) ? -1 : 1));
+  return BUGS.filter(({ id }) => only?.includes(id) ?? true)
+    .flatMap((mutant) => {
+      const { id: name, scenario } = mutant;
+      const search = seeds === undefined ? storedFailure(name) : { scenario, seeds };
+      const named = 'property' in search ? [search.property] : (propertiesOf(mutant) ?? []);
+      const ids = named.filter((id) => categoryOf(id) === category);
+      const sources = mutatedSources(name);
+      return ids.length === 0 || sources === null
+        ? []
+        : [{ ...search, name, sources, properties: ids.join() }];
+    })
+    .sort((a, b) => (positionOf(a) < positionOf(b) ? -1 : 1));
 }
 
 /**

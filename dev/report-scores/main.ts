@@ -62,9 +62,7 @@ const bugs: readonly Bug[] =
   command.args.length > 0
     ? command.args.map((file) => bugOfPatch(file, { scenario, seeds: seeds ?? '1..5', properties }))
     : CATEGORIES.filter((category) => category === (options.category ?? category)).flatMap((category) =>
-        knownBugs(category, options.seed, seeds)
-          .filter(({ name }) => options.only?.includes(name) ?? true)
-          .slice(0, options.count),
+        knownBugs(category, options).slice(0, options.count),
       );
 
 const isStored = command.args.length === 0 && seeds === undefined;

@@ -10,7 +10,7 @@ import type { FaultPlan, Violation } from '../../../sim/index.ts';
 
 /** Shrinking ends after this many events if at most `FEW_ITEMS` faults and requests are left, and else after `MAX_EVENTS`. */
 const USUAL_EVENTS = 30_000;
-const MAX_EVENTS = 400_000;
+const MAX_EVENTS = 1_500_000;
 const FEW_ITEMS = 20;
 
 /** The number of events that the start of a run counts as. */
