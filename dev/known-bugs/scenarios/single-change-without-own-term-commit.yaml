@@ -1,0 +1,7 @@
+name: single-change-without-own-term-commit
+summary: a known bug
+seed: 1
+system: either
+duration: 20s..5m
+chaos: { swarm: true }
+properties: [ configuration-discipline ]
