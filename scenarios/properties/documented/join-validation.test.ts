@@ -165,6 +165,15 @@ describe('a member that was initialized after its reservation had ended', () => 
     ]);
   });
 
+  it('must not be reported as joined in the response to a request from before', () => {
+    const request = { node: 3, suffrage: 'learner', address: 'ctrl4' } as JoinRequest;
+    const asked = started().emit((listener) => listener.onJoinRequest?.(5, request, true));
+    const world = added(asked.log(3, GRANTED).pass(RESERVATION_TIME).setDisk(3, OTHER_DATA));
+    expect(world.emit((listener) => listener.onJoinResponse?.(0, 5, true)).messages).toEqual([
+      expect.stringContaining('ctrl1 reports that ctrl4 has joined'),
+    ]);
+  });
+
   it('must not get a vote', () => {
     const world = underLeader().respond(0, { list: [...MEMBERS, row(3)] });
     expect(world.messages).toEqual([expect.stringContaining('ctrl1 lists ctrl4 as a voter')]);

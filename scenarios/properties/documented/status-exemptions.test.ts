@@ -4,6 +4,7 @@ import {
   SECOND,
   deliverHeartbeats,
   listingControllers,
+  withNetwork,
 } from '../guarantees/status-convergence/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
@@ -36,6 +37,23 @@ testExcuse(SLOW_LINK, {
   alone: () => outcomeOf(stopsBehindSlowLink(4_990 * MS)),
   withBug: () => outcomeOf(stopsBehindSlowLink(5_001 * MS)),
 });
+
+it.each([
+  { heartbeats: 40, listedAfter: 5_900 * MS, violation: null },
+  { heartbeats: 40, listedAfter: 6_100 * MS, violation: 'converges-in-3s' },
+  { heartbeats: 1, listedAfter: 3_300 * MS, violation: 'converges-in-3s' },
+])(
+  'after $heartbeats heartbeats that a queue has delayed by 3.6 s, a list that is right after $listedAfter µs violates $violation',
+  ({ heartbeats, listedAfter, violation }) => {
+    const fixture = listingControllers(withNetwork({ bandwidth: 1_000_000 })).pass(4 * SECOND);
+    deliverHeartbeats(fixture, [2, 0], heartbeats, 3_600 * MS)
+      .stop(2)
+      .setOnline(1, 2, false);
+    expect(outcomeOf(fixture.pass(listedAfter).setOnline(0, 2, false).pass(SECOND)).violation).toBe(
+      violation,
+    );
+  },
+);
 
 const CUT = { cut: true, latency: [50_000, 200_000] } as const;
 
@@ -157,6 +175,22 @@ testExcuse(SUSPENDED, {
   alone: () => outcomeOf(stopsDuringSuspension(3 * SECOND - 1)),
   withBug: () => outcomeOf(stopsDuringSuspension(3 * SECOND)),
 });
+
+it.each([
+  { slowFor: 2 * SECOND, listedAfter: 3_500 * MS, violation: null },
+  { slowFor: 2 * SECOND, listedAfter: 3_700 * MS, violation: 'converges-in-3s' },
+  { slowFor: 500 * MS, listedAfter: 3_100 * MS, violation: 'converges-in-3s' },
+])(
+  'with a clock at half speed for $slowFor µs, a list that is right after $listedAfter µs violates $violation',
+  ({ slowFor, listedAfter, violation }) => {
+    const fixture = listingControllers().pass(4 * SECOND);
+    fixture.world.node(0).ppm = -500_000;
+    fixture.conditions().stop(2).setOnline(1, 2, false).pass(slowFor);
+    fixture.world.node(0).ppm = 0;
+    fixture.conditions().pass(listedAfter - slowFor);
+    expect(outcomeOf(fixture.setOnline(0, 2, false).pass(SECOND)).violation).toBe(violation);
+  },
+);
 
 it.each([
   [3 * SECOND - 1, null],

@@ -25,6 +25,9 @@ export interface Postponement {
 /** The number of heartbeats after which an older delay has left the moving average. */
 const AVERAGED_HEARTBEATS = 32;
 
+/** The most by which one round trip counts as exceeding that average. */
+const MAX_OUTLIER: Micros = 2_000_000;
+
 /** Finds exemptions a to d for a row. Only the observer, and the recent leaders that it has heard, can explain its status. */
 export class Postponements {
   private readonly world: Observation;
@@ -35,8 +38,13 @@ export class Postponements {
   private readonly heldUntil: Micros[][];
   /** By node: the true and local times at which it last stopped running, until it runs again. */
   private readonly stalls = new Map<number, Stall>();
-  /** By node: the lowest rate of its clock, and the true time until which it has last been slower than the drift bound. */
-  private readonly slowClocks = new Map<number, { readonly rate: number; readonly until: Micros }>();
+  /** The periods in which a node's clock was slower than the drift bound, in true time. */
+  private readonly slowClocks: {
+    readonly node: number;
+    readonly rate: number;
+    readonly since: Micros;
+    until: Micros;
+  }[] = [];
   /** Each time that a node has woken up with a clock that had stood still, and the time that the clock has lost. */
   private readonly wakings: { readonly node: number; readonly at: Micros; readonly lost: Micros }[] = [];
 
@@ -111,23 +119,36 @@ export class Postponements {
     return rule === 2 ? [held] : [held, slowAfter(since)];
   }
 
-  /** Returns by how much a node's last round trips to a peer have exceeded the one that the limit allows for. */
+  /** Returns by how much the moving average of a node's real round trips to a peer has lately exceeded what the limit allows for. */
   private excessOf(node: number, peer: number): Micros {
     const { world } = this;
-    const { slowRoundTrip } = world.limits;
+    const { slowRoundTrip, saves } = world.limits;
     if (slowRoundTrip === null) return 0;
-    const [there, back] = [world.heartbeats(node, peer), world.heartbeats(peer, node)];
-    const since = back.arrivalBefore(AVERAGED_HEARTBEATS);
-    return Math.max(0, there.longestDelay(back.newestAt(since)) + back.longestDelay(since) - slowRoundTrip);
+    const there = world.heartbeats(node, peer).arrivals();
+    let average = slowRoundTrip;
+    const averages = world
+      .heartbeats(peer, node)
+      .arrivals()
+      .map(({ sentAt, at }) => {
+        const echoed = there.findLast((each) => each.at <= sentAt) ?? { sentAt, at: sentAt };
+        const roundTrip = echoed.at - echoed.sentAt + at - sentAt + saves;
+        average = Math.max(slowRoundTrip, average + Math.min(roundTrip - average, MAX_OUTLIER) / 8);
+        return average;
+      });
+    return Math.ceil(Math.max(slowRoundTrip, ...averages.slice(-AVERAGED_HEARTBEATS)) - slowRoundTrip);
   }
 
-  /** Returns a true time plus that by which the timeout outlasts the limit, on the slowest clock of these nodes since then. */
+  /** Returns a true time plus that by which the timeout outlasts the limit, given what slow clocks of these nodes have lost since. */
   private afterSlowClocks(nodes: readonly number[], from: Micros): Micros {
-    const { timeout, saves, change } = this.world.limits;
-    const rates = nodes
-      .map((node) => this.slowClocks.get(node))
-      .map((clock) => (clock !== undefined && clock.until > from ? clock.rate : 1));
-    return from + Math.ceil(timeout / Math.min(...rates)) + saves - change;
+    const { now, limits } = this.world;
+    const lost = this.slowClocks
+      .filter(({ node }) => nodes.includes(node))
+      .reduce(
+        (sum, { rate, since, until }) =>
+          sum + (1 - rate) * Math.max(0, Math.min(until, now) - Math.max(since, from)),
+        0,
+      );
+    return from + Math.ceil(lost) + limits.timeout + limits.saves - limits.change;
   }
 
   /** Returns a true time plus what the clocks of these nodes have lost since, but no later than their last waking. */
@@ -150,10 +171,13 @@ export class Postponements {
       const until = world.inTimeFrom(node, peer);
       held[peer] = until > world.now ? until : Math.min(before, world.now);
     }
-    const [clock, rate] = [this.slowClocks.get(node), 1 + world.driftPpm(node) / 1e6];
-    if (rate < 1 && world.connection(node, node).condition !== 'works')
-      this.slowClocks.set(node, { rate: Math.min(rate, clock?.rate ?? 1), until: Infinity });
-    else if (clock?.until === Infinity) this.slowClocks.set(node, { ...clock, until: world.now });
+    const isDegraded = world.connection(node, node).condition !== 'works';
+    const rate = isDegraded ? 1 + world.driftPpm(node) / 1e6 : 1;
+    const period = this.slowClocks.findLast((each) => each.node === node && each.until === Infinity);
+    if (period?.rate !== rate) {
+      if (period !== undefined) period.until = world.now;
+      if (rate < 1) this.slowClocks.push({ node, rate, since: world.now, until: Infinity });
+    }
     const stall = stalls.get(node);
     if (!runs(world, node)) {
       if (stall === undefined) stalls.set(node, { at: world.now, clock: world.clock(node) });

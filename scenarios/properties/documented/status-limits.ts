@@ -34,6 +34,8 @@ export interface StatusLimits {
   readonly latency: Micros;
   /** The time of a heartbeat and its echo over a prompt link, including the wait for each to be sent. */
   readonly round: Micros;
+  /** The same on the fastest clock. */
+  readonly shortestRound: Micros;
   /** The wait for a disk that the limits allow for, before a heartbeat is sent and again before it is received. */
   readonly wait: Micros;
   /** The longest time of the two saves that one step can make. */
@@ -41,6 +43,8 @@ export interface StatusLimits {
   /** The shortest time for which the base timeout lasts, and the silence that exceeds it for certain. */
   readonly baseTimeout: Micros;
   readonly maxSilence: Micros;
+  /** The dynamic adjustment that a controller must add to it, once it has measured the delay of a link. */
+  readonly leastAdjustment: Micros;
   /** The longest timeout that `change` allows for. */
   readonly timeout: Micros;
   /** If links can stay slow without a fault: the round trip that `timeout` allows for. Otherwise null. */
@@ -84,10 +88,13 @@ export function statusLimitsOf(deployment: Deployment): StatusLimits {
     interval,
     latency: latency[1],
     round,
+    shortestRound: Math.floor((2 * (deployment.interval + PROMPT_DELAY)) / fastest),
     wait,
     saves,
     baseTimeout: shortestBase,
     maxSilence: Math.max(base, deployment.baseTimeout + SILENCE_MARGIN),
+    // The average approaches the delay from below, and a controller that waits for its disk cannot measure it.
+    leastAdjustment: dynamicAdjustment && !hasQueues ? Math.floor((1.9 * latency[0]) / fastest) : 0,
     timeout,
     slowRoundTrip: dynamicAdjustment && (transit > PROMPT_DELAY || hasQueues) ? adjustment : null,
     isPrompt:

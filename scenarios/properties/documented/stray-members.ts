@@ -35,6 +35,8 @@ export function watchStrayMembers(
   limit: Micros,
 ): (member: StrayMember) => void {
   const strays = new Set<Listed>();
+  /** By the id of a request to join: its node. */
+  const requested = new Map<number, number>();
   const lists = (responses: Responses | undefined, { node, incarnation }: StrayMember): boolean =>
     rowOf(responses, node)?.incarnation === incarnation;
 
@@ -47,6 +49,12 @@ export function watchStrayMembers(
       seen: `${world.name(node)} is a member`,
       ...(since !== undefined && { since }),
     });
+  }
+
+  function checkReport(reporter: number, joined: number | undefined): void {
+    for (const stray of strays)
+      if (stray.node === joined && lists(world.responses(reporter), stray))
+        violate(reporter, stray, `reports that ${world.name(stray.node)} has joined`);
   }
 
   function canRemove(leader: number, stray: StrayMember): boolean {
@@ -83,10 +91,12 @@ export function watchStrayMembers(
       strays.forEach(checkDeadline);
     },
     onLog(node, line) {
-      if (line.kind !== 'join-ended' || line.outcome !== 'joined') return;
-      for (const stray of strays)
-        if (stray.cluster === line.cluster && stray.node === line.node && lists(world.responses(node), stray))
-          violate(node, stray, `reports that ${world.name(stray.node)} has joined`);
+      if (line.kind === 'join-ended' && line.outcome === 'joined') checkReport(node, line.node);
+    },
+    onJoinRequest: (id, request) => requested.set(id, request.node),
+    onJoinResponse(node, id, hasJoined) {
+      if (hasJoined) checkReport(node, requested.get(id));
+      requested.delete(id);
     },
     onConditions: () => strays.forEach(checkDeadline),
     onStop: () => strays.forEach(checkDeadline),

@@ -13,16 +13,22 @@ network: { latency: 50ms..150ms, loss: 5% }`;
 
 testExcuse(NO_PROOF, { alone: () => run(LOSSY), withBug: () => run(LOSSY, 'beats-too-seldom') });
 
-/** The leader cannot reach ctrl3, and its heartbeats are too slow to overrule ctrl2. */
+it('a timeout that ignores the delay of a slow network is not exempt', async () => {
+  const slow = 'cluster: { nodes: 3 }\nnetwork: { latency: 900ms..1s }';
+  expect((await run(slow)).violation).toBeNull();
+  expect((await run(slow, 'threshold-ignores-delay')).violation?.property).toBe('converges-in-3s');
+});
+
+/** The leader cannot reach ctrl3, and its heartbeats are at times too old to overrule ctrl2. */
 const FAR = `cluster: { nodes: 3 }
-network: { latency: 450ms..500ms }
+network: { latency: 350ms..400ms, loss: 2% }
 faults:
   - { at: 25s, transfer: { to: ctrl1 } }
-  - { at: 40s, partition: [[ctrl1], [ctrl3]], for: 20s }`;
+  - { at: 40s, partition: [[ctrl1], [ctrl3]], for: 70s }`;
 
 testExcuse(NO_RELAY, {
   alone: () => run(FAR),
-  withBug: () => run(`${FAR}\n  - { at: 50s, crash: ctrl3 }`, 'everyone-listed-online'),
+  withBug: () => run(FAR, 'own-view-overrules-leaders-offline'),
 });
 
 it('an exemption lasts as long as its row is wrong, and not since the change', async () => {

@@ -11,6 +11,9 @@ export const NO_RELAY = defineExcuse({
   cause: 'in a partial partition behind a slow or lossy link',
 });
 
+/** The number of heartbeats, and the time before them, after which a moving average shows the delay of its link. */
+const [SETTLING_HEARTBEATS, SETTLING_TIME] = [40, 2_000_000];
+
 /** Returns whether an exemption covers a row that is wrong for lack of heartbeats, which the measures of accuracy count. */
 export function lacksHeartbeats(excuse: Excuse | null): boolean {
   return excuse === NO_PROOF || excuse === NO_RELAY;
@@ -29,25 +32,23 @@ export function withheldHeartbeats(
   expected: Expected,
   leaders: readonly number[],
 ): Excuse | null {
-  if (expected.rule === 1) return null;
+  const { rule, since } = expected;
+  if (rule === 1) return null;
   const own = world.connection(observer, subject).condition;
   const lacksProof = (source: number): boolean =>
-    hasNoProof(world, [source, subject], source === observer ? null : observer, expected.since);
+    hasNoProof(world, [source, subject], source === observer ? null : observer, since);
   const sources = [...(local ? [] : [observer]), ...(expected.online && !online ? leaders : [])];
   if (own === 'works' && sources.some(lacksProof)) return NO_PROOF;
-  if (expected.rule === 2 || online === expected.online) return null;
+  if (rule === 2 || online === expected.online) return null;
   if (own === (expected.online ? 'works' : 'broken')) return null;
-  const pairsOf = (leader: number): Pair[] =>
-    expected.online && leader !== subject
-      ? [
-          [observer, leader],
-          [leader, subject],
-        ]
-      : [[observer, leader]];
-  const isUnreliable = (leader: number): boolean =>
-    pairsOf(leader).some((pair) => isAtFault(world, pair, expected.since));
+  const lacksView = (leader: number): boolean => {
+    const uplink = [observer, leader] as const;
+    if (!expected.online) return isAtFault(world, uplink, since) && !hasPromptContact(world, uplink);
+    const pairs = leader === subject ? [uplink] : [uplink, [leader, subject] as const];
+    return pairs.some((pair) => isAtFault(world, pair, since)) && !relaysProof(world, uplink, subject, since);
+  };
   // Without a leader, the controller's own connection decides.
-  return leaders.some(isUnreliable) ? NO_RELAY : null;
+  return leaders.some(lacksView) ? NO_RELAY : null;
 }
 
 /**
@@ -56,7 +57,7 @@ export function withheldHeartbeats(
  */
 function hasNoProof(world: Observation, pair: Pair, follower: number | null, since: Micros): boolean {
   const [source, subject] = pair;
-  const { saves, round, baseTimeout, isPrompt } = world.limits;
+  const { saves, round, isPrompt } = world.limits;
   const connection = world.connection(source, subject);
   const faulty =
     follower === null
@@ -68,16 +69,66 @@ function hasNoProof(world: Observation, pair: Pair, follower: number | null, sin
       ? isAtFault(world, pair, since)
       : !isPrompt || faulty.some((each) => world.now <= each.since + round);
   if (source === subject || !isExplained) return false;
-  const [there, back] = [world.heartbeats(source, subject), world.heartbeats(subject, source)];
   const until = follower === null ? world.now : world.heartbeats(source, follower).newestAt(world.now);
   // A heartbeat leaves after the saves of its step, so it knows nothing of what arrives during them.
   const asOf = follower === null ? until : until - saves;
-  const provenAt = there.newestAt(back.newestAt(asOf) - saves) - saves;
+  return (
+    until >= provenUntil(world, pair, asOf, faulty.length > 0 ? since : Math.max(since, connection.since))
+  );
+}
+
+/** Returns when the newest heartbeat of `source` was made whose echo had arrived by this time. */
+function echoedAt(world: Observation, [source, peer]: Pair, time: Micros): Micros {
+  const { saves } = world.limits;
+  return (
+    world.heartbeats(source, peer).newestAt(world.heartbeats(peer, source).newestAt(time) - saves) - saves
+  );
+}
+
+/** Returns the time until which the heartbeats that `source` had at `asOf` prove its peer alive for certain. */
+function provenUntil(world: Observation, pair: Pair, asOf: Micros, connectedAt: Micros): Micros {
+  const { baseTimeout, leastAdjustment } = world.limits;
+  const back = world.heartbeats(pair[1], pair[0]);
+  const provenAt = echoedAt(world, pair, asOf);
   // After an outage, only the echo of a heartbeat counts that was sent after the first sign of life.
-  const connectedAt = faulty.length > 0 ? since : Math.max(since, connection.since);
-  const followsOutage =
-    back.newestAt(provenAt) < connectedAt || back.longestSilence(provenAt, asOf) >= baseTimeout;
-  return followsOutage || until - provenAt >= baseTimeout;
+  if (back.newestAt(provenAt) < connectedAt || back.longestSilence(provenAt, asOf) >= baseTimeout)
+    return -Infinity;
+  const samples = back.arrivals().filter(({ at }) => at >= connectedAt + SETTLING_TIME && at <= asOf);
+  const hasSettled = samples.length >= SETTLING_HEARTBEATS && world.connection(...pair).condition === 'works';
+  return provenAt + baseTimeout + (hasSettled ? leastAdjustment : 0);
+}
+
+/** Returns whether a follower has a heartbeat of its leader with a proof that `subject` is alive, which still holds. */
+function relaysProof(world: Observation, uplink: Pair, subject: number, since: Micros): boolean {
+  const [follower, leader] = uplink;
+  const { now, limits } = world;
+  const sentAt = world.heartbeats(leader, follower).newestAt(now);
+  // Without a common clock, the follower knows only that the heartbeat is newer than the one that it echoes.
+  const uncertainty = sentAt - echoedAt(world, uplink, now);
+  return (
+    now < provenUntil(world, uplink, now, since) &&
+    now + uncertainty < provenUntil(world, [leader, subject], sentAt - limits.saves, since)
+  );
+}
+
+/**
+ * Returns whether a follower has had all heartbeats of its leader for two rounds, in order, and each within a round of the
+ * one that it echoes. An older "offline" could outlast the limit of rule 2, if the leader were lost as its member returns.
+ */
+function hasPromptContact(world: Observation, uplink: Pair): boolean {
+  const { now, limits } = world;
+  const { round, shortestRound, baseTimeout, interval, wait } = limits;
+  const arrivals = world.heartbeats(uplink[1], uplink[0]).arrivals();
+  const start = (arrivals.at(-1)?.sentAt ?? 0) - 2 * (round + interval);
+  const first = arrivals.findLastIndex(({ sentAt }) => sentAt <= start);
+  const isPrompt = (time: Micros): boolean =>
+    time - echoedAt(world, uplink, time) < Math.min(shortestRound, baseTimeout);
+  const continues = ({ sentAt, at }: (typeof arrivals)[number], index: number): boolean => {
+    const previous = arrivals[first + index] ?? { sentAt, at };
+    const isNext = sentAt >= previous.sentAt && sentAt - previous.sentAt <= interval + wait;
+    return isNext && isPrompt(at) && at - echoedAt(world, uplink, previous.at) < baseTimeout;
+  };
+  return first >= 0 && isPrompt(now) && arrivals.slice(first + 1).every(continues);
 }
 
 /**

@@ -142,15 +142,8 @@ class LinkRecord implements Heartbeats {
     return Math.max(0, ...times.slice(1).map((time, at) => time - (times[at] ?? time)));
   }
 
-  longestDelay(since: Micros): Micros {
-    return Math.max(
-      0,
-      ...this.arrived.map((time, at) => (time < since ? 0 : time - (this.sent[at] ?? time))),
-    );
-  }
-
-  arrivalBefore(count: number): Micros {
-    return this.arrived.at(-1 - count) ?? this.arrived[0] ?? -Infinity;
+  arrivals(): ReturnType<Heartbeats['arrivals']> {
+    return this.arrived.map((at, index) => ({ sentAt: this.sent[index] ?? at, at }));
   }
 
   isDisturbed(since: Micros): boolean {
