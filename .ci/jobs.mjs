@@ -185,7 +185,7 @@ export const LONG = [
     name: 'known-bugs',
     inputs: CLUSTER,
     covers: 'the stored scenario of each known bug fails with the bug, and passes without it',
-    tasks: () => [longTestTask('known bugs', longTestFiles('known-bugs'))],
+    tasks: () => [{ ...longTestTask('known bugs', longTestFiles('known-bugs')), seconds: 100 }],
   },
   {
     name: 'bugs-by-seeds',
