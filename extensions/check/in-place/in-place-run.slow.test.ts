@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { openTestView } from '../../programs/view/testing/open-test-view.ts';
@@ -124,6 +127,32 @@ describe('the servers outside the view', () => {
       output: 'ECONNREFUSED\nECONNREFUSED\nrefused\n',
       refusedServers: [`localhost:${port}`, 'api.pay.invalid:443'],
     });
+  });
+
+  it('are named if only another program has tried them', async () => {
+    const { port } = await greeter();
+    const { refusedServers } = await run(
+      `${fromShell(port)}; getent hosts pay.invalid; getent hosts $(uname -n)`,
+    );
+    expect(refusedServers).toEqual([`localhost:${port}`, 'pay.invalid']);
+  });
+
+  const outer = Object.values(networkInterfaces())
+    .flat()
+    .find(({ internal, family }) => !internal && family === 'IPv4')?.address;
+  it.runIf(outer)('are reported if another program has tried an address that is not loopback', async () => {
+    const server = createServer().listen(0, outer);
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const { refusedServers } = await run(`bash -c ': </dev/tcp/${outer}/${server.address().port}'`);
+    expect(refusedServers).toEqual(["another machine's IP address"]);
+  });
+
+  it('are not confused with an own server that only a shell waits for, and that resets its clients', async () => {
+    const { port } = await greeter();
+    const server = `env -u NODE_OPTIONS ${process.execPath} -e 'net.createServer((client) => client.write("own", () => client.resetAndDestroy())).listen(${port})'`;
+    const line = `${fromShell(port)}; ${server} & until bash -c ': </dev/tcp/127.0.0.1/${port}' 2>/dev/null; do sleep 0.05; done`;
+    expect(await run(line)).toMatchObject({ output: 'refused\n', refusedServers: [] });
   });
 
   it.each(['localhost:PORT', '127.0.0.1:PORT', 'localhost'])('are reached with --allow %s', async (name) => {

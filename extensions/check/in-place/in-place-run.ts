@@ -48,7 +48,7 @@ export interface RunEnd {
   readonly hasSeenDatabase: boolean;
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
-  /** The addresses of the servers to which every connection of a Node process was refused. */
+  /** The servers to which every connection was refused. */
   readonly refusedServers: readonly string[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
@@ -146,7 +146,7 @@ export class InPlaceRun implements HubOwner {
           hub.connectionErrors,
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
-        refusedServers: readRefusedServers(settings),
+        refusedServers: await readRefusedServers(settings, view),
         notes: [...this.notes],
         failure: this.failure,
       };

@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { REFUSAL_WATCH } from './refusals.ts';
 import type { ServerAddress } from './view.ts';
 
 /**
@@ -7,7 +8,8 @@ import type { ServerAddress } from './view.ts';
  * test's `pkill node`. A connection is paused, because data that arrived before the handover would be lost.
  */
 export const KEEPER = `
-const net = require('node:net');
+const [fs, net] = [require('node:fs'), require('node:net')];
+${REFUSAL_WATCH}
 process.title = 'lockstep-view';
 process.on('disconnect', () => process.exit()).on('message', ({ id, listen, connect, write }) => {
   const reply = (handle, sent) => process.send({ id }, handle, sent);
@@ -15,8 +17,11 @@ process.on('disconnect', () => process.exit()).on('message', ({ id, listen, conn
   if (listen) {
     const server = net.createServer().on('error', fail).listen(listen, () => reply(server, () => server.close()));
   } else if (connect) {
+    // Lockstep's own attempts are no refusals.
+    accepted.add(connect.port);
     const socket = net.connect(connect, () => reply(socket)).pause().once('error', fail);
-  } else require('node:fs').writeFile(...write, (error) => (error ? fail(error) : reply()));
+  } else if (write) fs.writeFile(...write, (error) => (error ? fail(error) : reply()));
+  else process.send({ id, result: refusals() });
 });
 process.send({ id: 0 });`;
 
@@ -24,10 +29,12 @@ process.send({ id: 0 });`;
 export type KeeperRequest =
   | { readonly listen: ServerAddress }
   | { readonly connect: ServerAddress }
+  | { readonly refusals: true }
   | { readonly write: readonly [path: string, text: string] };
 
 interface Reply {
   readonly id: number;
+  readonly result?: unknown;
   readonly error?: { readonly message: string; readonly code: string };
 }
 
@@ -43,8 +50,8 @@ export class Keeper {
     this.child = child;
     this.ready = this.replyTo(0);
     child.on('message', (message, handle) => {
-      const { id, error } = message as Reply;
-      if (error === undefined) this.waiting.get(id)?.resolve(handle);
+      const { id, result, error } = message as Reply;
+      if (error === undefined) this.waiting.get(id)?.resolve(handle ?? result);
       else this.waiting.get(id)?.reject(Object.assign(new Error(error.message), error));
       this.waiting.delete(id);
     });
@@ -55,7 +62,7 @@ export class Keeper {
     child.on('error', end).on('disconnect', () => end(new Error('the view has ended')));
   }
 
-  /** Resolves to the server or the socket that the keeper has created, if any. */
+  /** Resolves to the server or the socket that the keeper has created, or to the data that it was asked for. */
   request(request: KeeperRequest): Promise<unknown> {
     const id = (this.lastId += 1);
     const reply = this.replyTo(id);

@@ -14,10 +14,12 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/filter.h>
 #include <linux/mount.h>
 #include <linux/prctl.h>
 #include <linux/sockios.h>
 #include <net/if.h>
+#include <netinet/in.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/stat.h>
@@ -27,7 +29,8 @@
 /* The digest of the source, which compile.ts defines. A test uses it to detect an outdated binary. */
 __attribute__((used)) static const char source[] = SOURCE;
 
-enum { FAILED = 125, STEP_WORDS = 5, MNT_DETACH = 2 };
+enum { FAILED = 125, STEP_WORDS = 5, MNT_DETACH = 2, FIRST_TAP = 100 };
+enum { TCP_FLAGS_AT = 13, SYN = 2, RST = 4, ACK = 16, IPV4_HEADER = 20 };
 enum { NAMESPACES = CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS };
 
 /* `call` makes a system call, and returns its result, or its error as a negative number. */
@@ -137,6 +140,28 @@ static void start_loopback(void) {
   must(SYSTEM(ioctl, any, SIOCSIFFLAGS, &request), "start", "the loopback interface");
 }
 
+/* Opens a file from which the keeper reads the TCP segments with these flags. `offset` bytes precede each of them. */
+static void open_tap(int file, int family, unsigned offset, unsigned flags) {
+  static struct sock_filter code[] = {
+      BPF_STMT(BPF_LD | BPF_B | BPF_ABS, 0),        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, SYN | RST | ACK),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, 0, 0, 1), BPF_STMT(BPF_RET | BPF_K, -1),
+      BPF_STMT(BPF_RET | BPF_K, 0),
+  };
+  code[0].k = offset + TCP_FLAGS_AT, code[2].k = flags;
+  struct sock_fprog filter = {sizeof code / sizeof *code, code};
+  long tap = SYSTEM(socket, family, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
+  if (SYSTEM(setsockopt, tap, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter) == 0) SYSTEM(dup3, tap, file);
+  SYSTEM(close, tap);
+}
+
+/* Refusals have queues of their own, so that a burst of accepted connections cannot displace them. */
+static void open_taps(void) {
+  open_tap(FIRST_TAP, AF_INET, IPV4_HEADER, RST | ACK);
+  open_tap(FIRST_TAP + 1, AF_INET, IPV4_HEADER, SYN | ACK);
+  open_tap(FIRST_TAP + 2, AF_INET6, 0, RST | ACK);
+  open_tap(FIRST_TAP + 3, AF_INET6, 0, SYN | ACK);
+}
+
 static long fork_with(long namespaces) { return must(SYSTEM(clone, namespaces | SIGCHLD), "create", "the namespaces"); }
 
 /* Reaps all children until one of them has ended, and returns its status. */
@@ -186,6 +211,7 @@ static void open_view(char **words, char **variables) {
   if (SYSTEM(read, mapped[0], mapped, 1) != 1) SYSTEM(exit, FAILED);
   must(SYSTEM(mount, 0, "/", 0, MS_REC | MS_PRIVATE), "separate", "the mounts");
   start_loopback();
+  open_taps();
   for (words += 2; !equals(*words, "--"); words += STEP_WORDS) {
     long result = take_step(words[1], words[2], words[3], words[4]);
     if (!equals(*words, "may")) must(result, words[1], words[2]);

@@ -13,6 +13,7 @@ import { NoViewError } from './no-view-error.ts';
 import { planView } from './plan.ts';
 import type { ViewOptions } from './plan.ts';
 import { rebuiltModules } from './rebuilt-modules.ts';
+import type { Refusals } from './refusals.ts';
 import { REAL_MACHINE, isMachineDisposable } from './view.ts';
 import type { View } from './view.ts';
 
@@ -55,6 +56,9 @@ export async function openView(options: ViewOptions): Promise<View> {
     listen: (port = 0, host = '127.0.0.1') => keeper.request({ listen: { port, host } }) as Promise<Server>,
     connect: (connect) => keeper.request({ connect }) as Promise<Socket>,
     writeFile: (...write) => keeper.request({ write }).then(() => () => undefined),
+    // A test may have killed the keeper, and so itself, which its exit then shows.
+    refusals: () =>
+      keeper.request({ refusals: true }).catch(() => REAL_MACHINE.refusals()) as Promise<Refusals>,
     rebuiltModules: () => rebuiltModules(`/proc/${pid}/root`, overlays),
     async close() {
       if (child.connected) child.disconnect();

@@ -3,6 +3,7 @@ import type { Stats } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ancestorsOf } from '../../../reports/paths.ts';
+import { NAME_SERVER } from './refusals.ts';
 
 /** Where a view shows what has been written in it: a numbered folder for each overlay. */
 export const CHANGES = '/dev/.lockstep';
@@ -156,10 +157,13 @@ export function planView({ folder, directory, sockets = [], hosts = [] }: ViewOp
   );
   for (const top of new Set(tops.sort())) if (overlays.some((each) => isBelow(top, each))) overlay(top);
 
-  if (hosts.length > 0) {
-    must('write', '/hosts', [...hosts, attempt(() => readFileSync('/etc/hosts', 'utf8')) ?? ''].join('\n'));
-    may('show', VIEW + (attempt(() => realpathSync('/etc/hosts')) ?? '/etc/hosts'), '/hosts');
-  }
+  const configure = (name: string, text: string): void => {
+    must('write', `/${name}`, text);
+    may('show', VIEW + (attempt(() => realpathSync(`/etc/${name}`)) ?? `/etc/${name}`), `/${name}`);
+  };
+  configure('resolv.conf', `nameserver ${NAME_SERVER}\nsearch .\n`);
+  if (hosts.length > 0)
+    configure('hosts', [...hosts, attempt(() => readFileSync('/etc/hosts', 'utf8')) ?? ''].join('\n'));
   for (const path of sockets.flatMap((each) => attempt(() => realpathSync(each)) ?? []))
     if (lstatSync(path).isSocket()) {
       may('file', VIEW + path);

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
 import { rmSync, writeFileSync } from 'node:fs';
+import type { Refusals } from './refusals.ts';
 
 /** With the value 1, this variable declares that commands may change the real machine, so that they need no view. */
 export const DISPOSABLE_MACHINE_VARIABLE = 'LOCKSTEP_DISPOSABLE_MACHINE';
@@ -29,6 +30,8 @@ export interface View {
   connect(address: ServerAddress): Promise<Socket>;
   /** Creates a file inside. Returns a function that removes any trace of it. */
   writeFile(path: string, text: string): Promise<() => void>;
+  /** Returns what the programs inside have failed to reach so far. */
+  refusals(): Promise<Refusals>;
   /** Returns the paths of the modules whose code inside differs from that on the disk. */
   rebuiltModules(): readonly string[];
   /** Ends all processes inside, daemons too, and discards their changes. */
@@ -53,6 +56,7 @@ export const REAL_MACHINE: View = {
     writeFileSync(path, text);
     return Promise.resolve(() => rmSync(path, { force: true }));
   },
+  refusals: () => Promise.resolve({ ports: [], hosts: [], hasUnrouted: false }),
   rebuiltModules: () => [],
   close: () => Promise.resolve(),
 };

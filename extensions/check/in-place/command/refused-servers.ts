@@ -1,20 +1,40 @@
 import { readFileSync } from 'node:fs';
+import type { View } from '../../../programs/api/sandbox.ts';
 import { formatAddress } from '../../agent/messages/messages.ts';
 import type { AgentSettings, ConnectionAttempt } from '../../agent/messages/messages.ts';
-import { OwnServers } from '../../agent/own-servers.ts';
+import { OwnServers, isAllowed, isLocal } from '../../agent/own-servers.ts';
 
-/** Returns the addresses of the servers that a run's tests have never reached. They may have waited for their own by connecting. */
-export function readRefusedServers({ serverFolder, connectionFile }: AgentSettings): readonly string[] {
+/** Stands for the servers whose addresses a view does not learn. */
+const UNNAMED = "another machine's IP address";
+
+/**
+ * Returns the servers that a run's tests have never reached. They may have waited for their own by connecting. The agents
+ * know the addresses as Node's clients spell them, and the view adds those of all other programs.
+ */
+export async function readRefusedServers(
+  { serverFolder, connectionFile, allowed }: AgentSettings,
+  view: View,
+): Promise<readonly string[]> {
   const own = new OwnServers(serverFolder);
   const lines = readFileSync(connectionFile, 'utf8').split('\n').slice(0, -1);
-  const attempts = lines.map((line) => JSON.parse(line) as ConnectionAttempt);
-  return [...Map.groupBy(attempts, ({ address }) => formatAddress(address))].flatMap(([name, all]) =>
+  const ofNode = lines.map((line) => JSON.parse(line) as ConnectionAttempt);
+  const known = new Set(
+    ofNode.flatMap(({ address }) => ('port' in address && isLocal(address) ? address.port : [])),
+  );
+  const { ports, hosts, hasUnrouted } = await view.refusals();
+  const ofOthers = ports
+    .map((port) => ({ address: { host: 'localhost', port }, wasRefused: true }))
+    .filter(({ address }) => !known.has(address.port) && !isAllowed(allowed, address));
+  const attempts = Map.groupBy([...ofNode, ...ofOthers], ({ address }) => formatAddress(address));
+  const named = [...attempts].flatMap(([name, all]) =>
     all.every(({ address, wasRefused }) => wasRefused && own.at(address) === undefined) ? name : [],
   );
+  return [...named, ...hosts, ...(hasUnrouted ? [UNNAMED] : [])];
 }
 
 /** Says which servers the tests had to do without, and how to allow them. */
 export function describeRefused(servers: readonly string[]): string {
   const names = [...new Set(servers)];
-  return `connections to ${names.join(' and ')} were refused: stub them, or pass --allow ${names.join()} if that serves only the tests`;
+  const allowed = names.map((name) => (name === UNNAMED ? 'HOSTNAME' : name));
+  return `connections to ${names.join(' and ')} were refused: stub them, or pass --allow ${allowed.join()} if that serves only the tests`;
 }
