@@ -105,6 +105,12 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
       for (const [, file = ''] of source.matchAll(/<!-- file: (\S+) -->/g)) write(file, block(file, source));
     }
   }
+  const [command, file = ''] = argv;
+  if (command === 'replay' && file.endsWith('.yaml'))
+    await sandbox.run(
+      createBackend(sandbox.host()),
+      ...shortened(['--scenario', file, '--seed', '1', '--trace']),
+    );
 }
 
 /** Whether a page shows a file of this name and, where required, that file is a system. */

@@ -14,12 +14,33 @@ const ENDED: Micros = -1;
 /** The time by which one heartbeat may overtake another. A longer gap between two shows that one is lost. */
 const MAX_JITTER: Micros = 200_000;
 
+/** The time within which a list shows a change (requirement S1.6). */
+const CONVERGENCE: Micros = 3_000_000;
+
 /** A heartbeat of a leader with a lease. */
 type LeaderHeartbeat = StatusHeartbeat & { readonly view: LeaderView };
+
+/** What a controller knows of its link to a leader. */
+export interface LeaderLink {
+  /** The local time until which the leader counts as reachable. */
+  readonly reachableUntil: Micros;
+  /** The average delay of a link that has never been prompt, or else 0. */
+  readonly delay: Micros;
+}
 
 /** Returns the time that a heartbeat and its echo take over a prompt link, including the wait for each to be sent. */
 export function roundOf(settings: HeartbeatSettings): Micros {
   return 2 * (settings.interval + PROMPT_DELAY);
+}
+
+/**
+ * Returns the longest age of the heartbeat that a leader's "offline" may echo. It is a round. With the `delay` of a slow
+ * network it grows, but only so far that a member that returns is listed in time if the leader is lost at that moment.
+ */
+function maxAgeOf(settings: HeartbeatSettings, delay: Micros): Micros {
+  const waits = 2 * settings.interval;
+  const safe = Math.max(CONVERGENCE, settings.baseTimeout) - waits - 2 * delay;
+  return Math.max(roundOf(settings), delay > PROMPT_DELAY ? Math.min(waits + 3 * delay, safe) : 0);
 }
 
 /** Returns whether a heartbeat has a leader's view. */
@@ -33,7 +54,7 @@ export function reportedStatus({ view, endsAt }: LeaderReport, node: NodeId): bo
 }
 
 /**
- * Returns the report after a heartbeat with a view. The sender counts as reachable until the local time `reachableUntil`.
+ * Returns the report after a heartbeat with a view.
  *
  * "Online" ends with the leader's own proof of life. The evidence for "offline" is a whole round in which this controller
  * has had every heartbeat of the leader: a leader that has just come back, or whose link flaps, cannot hear the others.
@@ -44,14 +65,15 @@ export function reportOfHeartbeat(
   previous: LeaderReport | null,
   from: NodeId,
   message: LeaderHeartbeat,
-  reachableUntil: Micros,
+  { reachableUntil, delay }: LeaderLink,
   settings: HeartbeatSettings,
   now: Micros,
 ): LeaderReport {
   const { view, validFor, sentAt, echo } = message;
   const earlier = previous?.from === from ? previous : null;
   const round = roundOf(settings);
-  const isPrompt = now - echo < round;
+  const maxAge = maxAgeOf(settings, delay);
+  const isPrompt = now - echo < maxAge;
   const { since: first = sentAt, last = sentAt } = earlier?.contact ?? {};
   const since = follows(sentAt, last, settings) ? first : sentAt;
   const contact = isPrompt ? { since, last: sentAt } : null;
@@ -61,7 +83,7 @@ export function reportOfHeartbeat(
   const roundEndsAt = hasRound ? sentAfter + settings.baseTimeout : (earlier?.roundEndsAt ?? ENDED);
   const offlineUntil = (id: NodeId): Micros =>
     hasRound || (earlier !== null && reportedStatus(earlier, id) === false)
-      ? Math.min(roundEndsAt, echo + round)
+      ? Math.min(roundEndsAt, echo + maxAge)
       : ENDED;
   const endsAt = view.online.map((online, id) => {
     const isReturning = online === false && (validFor?.[id] ?? 0) > 0 && sentAt - since < 2 * round;

@@ -39,9 +39,9 @@ testExcuse(SLOW_LINK, {
 });
 
 it.each([
-  { heartbeats: 40, listedAfter: 5_900 * MS, violation: null },
-  { heartbeats: 40, listedAfter: 6_100 * MS, violation: 'converges-in-3s' },
-  { heartbeats: 1, listedAfter: 3_300 * MS, violation: 'converges-in-3s' },
+  { heartbeats: 40, listedAfter: 5_500 * MS, violation: null },
+  { heartbeats: 40, listedAfter: 5_700 * MS, violation: 'converges-in-3s' },
+  { heartbeats: 1, listedAfter: 3_000 * MS, violation: 'converges-in-3s' },
 ])(
   'after $heartbeats heartbeats that a queue has delayed by 3.6 s, a list that is right after $listedAfter µs violates $violation',
   ({ heartbeats, listedAfter, violation }) => {

@@ -107,9 +107,14 @@ export class Postponements {
         Math.min(reachability.provableUntil(node, subject), reachability.provableUntil(observer, node)),
       );
       const cut = latest(NEWER_CUT, [reachability.provableUntil(observer, subject), ...relayed]);
-      const slow = slowAfter(Math.max(since, cut.until));
-      const behind = [this.afterSuspensions(sources, slow.until), this.afterSlowClocks(sources, slow.until)];
-      return [cut, slow, latest(SUSPENDED, behind)];
+      const from = Math.max(since, cut.until);
+      // The limit is longer than the timeout needs, by this much. A longer timeout or a slow clock uses that up first.
+      const spare = world.limits.change - world.limits.timeout - world.limits.saves;
+      const slow = slowAfter(from - spare);
+      const start = slowAfter(from).until;
+      const awake = this.afterSuspensions(sources, start);
+      const behind = Math.max(start, awake) - spare + this.lostBySlowClocks(sources, start);
+      return [cut, slow, latest(SUSPENDED, [awake, behind])];
     }
     const ends = rule === 2 ? [subject] : [subject, observer];
     const held = latest(
@@ -138,17 +143,15 @@ export class Postponements {
     return Math.ceil(Math.max(slowRoundTrip, ...averages.slice(-AVERAGED_HEARTBEATS)) - slowRoundTrip);
   }
 
-  /** Returns a true time plus that by which the timeout outlasts the limit, given what slow clocks of these nodes have lost since. */
-  private afterSlowClocks(nodes: readonly number[], from: Micros): Micros {
-    const { now, limits } = this.world;
-    const lost = this.slowClocks
+  /** Returns the time that the clocks of these nodes have lost since a true time, while they were slower than the drift bound. */
+  private lostBySlowClocks(nodes: readonly number[], from: Micros): Micros {
+    const { now } = this.world;
+    const losses = this.slowClocks
       .filter(({ node }) => nodes.includes(node))
-      .reduce(
-        (sum, { rate, since, until }) =>
-          sum + (1 - rate) * Math.max(0, Math.min(until, now) - Math.max(since, from)),
-        0,
+      .map(
+        ({ rate, since, until }) => (1 - rate) * Math.max(0, Math.min(until, now) - Math.max(since, from)),
       );
-    return from + Math.ceil(lost) + limits.timeout + limits.saves - limits.change;
+    return Math.ceil(losses.reduce((sum, loss) => sum + loss, 0));
   }
 
   /** Returns a true time plus what the clocks of these nodes have lost since, but no later than their last waking. */

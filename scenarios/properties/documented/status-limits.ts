@@ -34,8 +34,8 @@ export interface StatusLimits {
   readonly latency: Micros;
   /** The time of a heartbeat and its echo over a prompt link, including the wait for each to be sent. */
   readonly round: Micros;
-  /** The same on the fastest clock. */
-  readonly shortestRound: Micros;
+  /** The age up to which a leader's "offline" must count, before and after a controller has measured the link's delay. */
+  readonly maxAge: readonly [unmeasured: Micros, measured: Micros];
   /** The wait for a disk that the limits allow for, before a heartbeat is sent and again before it is received. */
   readonly wait: Micros;
   /** The longest time of the two saves that one step can make. */
@@ -81,6 +81,13 @@ export function statusLimitsOf(deployment: Deployment): StatusLimits {
   const contact = (Math.floor(round / interval) + 1) * interval;
   const hasQueues = bandwidth !== undefined || saves > 2 * PROMPT_SAVE;
   const shortestBase = Math.floor(deployment.baseTimeout / fastest);
+  const shortestRound = Math.floor((2 * (deployment.interval + PROMPT_DELAY)) / fastest);
+  // The average approaches the delay from below.
+  const leastDelay = 0.95 * latency[0];
+  // If a follower trusted an older "offline", the loss of its leader could make it list a member's return too late.
+  const safeAge =
+    Math.max(DOCUMENTED_LIMIT, deployment.baseTimeout) - 2 * deployment.interval - 2.1 * transit;
+  const slowAge = leastDelay > PROMPT_DELAY ? Math.min(2 * deployment.interval + 3 * leastDelay, safeAge) : 0;
   return {
     change,
     reason: change === DOCUMENTED_LIMIT ? null : reasonOf(deployment, offline >= online ? adjustment : null),
@@ -88,13 +95,12 @@ export function statusLimitsOf(deployment: Deployment): StatusLimits {
     interval,
     latency: latency[1],
     round,
-    shortestRound: Math.floor((2 * (deployment.interval + PROMPT_DELAY)) / fastest),
+    maxAge: [shortestRound, Math.max(shortestRound, Math.floor(slowAge / fastest))],
     wait,
     saves,
     baseTimeout: shortestBase,
     maxSilence: Math.max(base, deployment.baseTimeout + SILENCE_MARGIN),
-    // The average approaches the delay from below, and a controller that waits for its disk cannot measure it.
-    leastAdjustment: dynamicAdjustment && !hasQueues ? Math.floor((1.9 * latency[0]) / fastest) : 0,
+    leastAdjustment: dynamicAdjustment ? Math.floor((2 * leastDelay) / fastest) : 0,
     timeout,
     slowRoundTrip: dynamicAdjustment && (transit > PROMPT_DELAY || hasQueues) ? adjustment : null,
     isPrompt:

@@ -13,11 +13,14 @@ network: { latency: 50ms..150ms, loss: 5% }`;
 
 testExcuse(NO_PROOF, { alone: () => run(LOSSY), withBug: () => run(LOSSY, 'beats-too-seldom') });
 
-it('a timeout that ignores the delay of a slow network is not exempt', async () => {
-  const slow = 'cluster: { nodes: 3 }\nnetwork: { latency: 900ms..1s }';
-  expect((await run(slow)).violation).toBeNull();
-  expect((await run(slow, 'threshold-ignores-delay')).violation?.property).toBe('converges-in-3s');
-});
+it.each(['10ms', '20ms'])(
+  'a timeout that ignores the delay of a slow network is not exempt, with saves of %s',
+  async (save) => {
+    const slow = `cluster: { nodes: 3 }\nnetwork: { latency: 900ms..1s }\ndisk: { latency: 1ms..${save} }`;
+    expect((await run(slow)).violation).toBeNull();
+    expect((await run(slow, 'threshold-ignores-delay')).violation?.property).toBe('converges-in-3s');
+  },
+);
 
 /** The leader cannot reach ctrl3, and its heartbeats are at times too old to overrule ctrl2. */
 const FAR = `cluster: { nodes: 3 }
@@ -29,6 +32,30 @@ faults:
 testExcuse(NO_RELAY, {
   alone: () => run(FAR),
   withBug: () => run(FAR, 'own-view-overrules-leaders-offline'),
+});
+
+it.each(['380ms..400ms', '430ms..470ms'])(
+  "the leader's view reaches a follower over a latency of %s",
+  async (latency) => {
+    const steady = FAR.replace(/network: .*/, `network: { latency: ${latency} }`);
+    const { properties } = await run(steady);
+    const property = properties.find(({ id }) => id === 'converges-in-3s');
+    expect(property?.excused ?? []).toEqual([]);
+    expect((await run(steady, 'own-view-overrules-leaders-offline')).violation?.property).toBe(
+      'converges-in-3s',
+    );
+  },
+);
+
+it('a slow clock that is also suspended is exempt for both losses', async () => {
+  const { violation } =
+    await run(`cluster: { nodes: 3, config: { controller: { heartbeat: { base_timeout: 10s } } } }
+network: { latency: 50ms..100ms }
+faults:
+  - { at: 39s, drift: { node: ctrl1, ppm: -100000ppm } }
+  - { at: 40s, crash: ctrl3 }
+  - { at: 40.2s, suspend: { node: ctrl1, for: 3s } }`);
+  expect(violation).toBeNull();
 });
 
 it('an exemption lasts as long as its row is wrong, and not since the change', async () => {

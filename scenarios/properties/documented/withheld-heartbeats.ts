@@ -14,6 +14,9 @@ export const NO_RELAY = defineExcuse({
 /** The number of heartbeats, and the time before them, after which a moving average shows the delay of its link. */
 const [SETTLING_HEARTBEATS, SETTLING_TIME] = [40, 2_000_000];
 
+/** The most by which one heartbeat raises that average. */
+const MAX_RISE: Micros = 125_000;
+
 /** Returns whether an exemption covers a row that is wrong for lack of heartbeats, which the measures of accuracy count. */
 export function lacksHeartbeats(excuse: Excuse | null): boolean {
   return excuse === NO_PROOF || excuse === NO_RELAY;
@@ -43,7 +46,7 @@ export function withheldHeartbeats(
   if (own === (expected.online ? 'works' : 'broken')) return null;
   const lacksView = (leader: number): boolean => {
     const uplink = [observer, leader] as const;
-    if (!expected.online) return isAtFault(world, uplink, since) && !hasPromptContact(world, uplink);
+    if (!expected.online) return isAtFault(world, uplink, since) && !hasPromptContact(world, uplink, since);
     const pairs = leader === subject ? [uplink] : [uplink, [leader, subject] as const];
     return pairs.some((pair) => isAtFault(world, pair, since)) && !relaysProof(world, uplink, subject, since);
   };
@@ -93,9 +96,19 @@ function provenUntil(world: Observation, pair: Pair, asOf: Micros, connectedAt: 
   // After an outage, only the echo of a heartbeat counts that was sent after the first sign of life.
   if (back.newestAt(provenAt) < connectedAt || back.longestSilence(provenAt, asOf) >= baseTimeout)
     return -Infinity;
-  const samples = back.arrivals().filter(({ at }) => at >= connectedAt + SETTLING_TIME && at <= asOf);
-  const hasSettled = samples.length >= SETTLING_HEARTBEATS && world.connection(...pair).condition === 'works';
-  return provenAt + baseTimeout + (hasSettled ? leastAdjustment : 0);
+  return provenAt + baseTimeout + (hasMeasured(world, pair, connectedAt, asOf) ? leastAdjustment : 0);
+}
+
+/** Returns whether enough echoes have arrived between two times, without a wait, for an average to show the link's delay. */
+function hasMeasured(world: Observation, [source, peer]: Pair, since: Micros, until: Micros): boolean {
+  const { latency, wait } = world.limits;
+  const connection = world.connection(source, peer);
+  const from = Math.max(since, connection.since) + SETTLING_TIME + 3 * latency;
+  const samples = world
+    .heartbeats(peer, source)
+    .arrivals()
+    .filter(({ sentAt, at }) => at >= from && at <= until && at - sentAt <= latency + wait);
+  return connection.condition === 'works' && samples.length >= SETTLING_HEARTBEATS + latency / MAX_RISE;
 }
 
 /** Returns whether a follower has a heartbeat of its leader with a proof that `subject` is alive, which still holds. */
@@ -112,17 +125,17 @@ function relaysProof(world: Observation, uplink: Pair, subject: number, since: M
 }
 
 /**
- * Returns whether a follower has had all heartbeats of its leader for two rounds, in order, and each within a round of the
- * one that it echoes. An older "offline" could outlast the limit of rule 2, if the leader were lost as its member returns.
+ * Returns whether a follower has had all heartbeats of its leader for two rounds, in order, and none too old to count.
  */
-function hasPromptContact(world: Observation, uplink: Pair): boolean {
+function hasPromptContact(world: Observation, uplink: Pair, since: Micros): boolean {
   const { now, limits } = world;
-  const { round, shortestRound, baseTimeout, interval, wait } = limits;
+  const { round, baseTimeout, interval, wait } = limits;
   const arrivals = world.heartbeats(uplink[1], uplink[0]).arrivals();
   const start = (arrivals.at(-1)?.sentAt ?? 0) - 2 * (round + interval);
   const first = arrivals.findLastIndex(({ sentAt }) => sentAt <= start);
+  const maxAge = limits.maxAge[hasMeasured(world, uplink, since, start) ? 1 : 0];
   const isPrompt = (time: Micros): boolean =>
-    time - echoedAt(world, uplink, time) < Math.min(shortestRound, baseTimeout);
+    time - echoedAt(world, uplink, time) < Math.min(maxAge, baseTimeout);
   const continues = ({ sentAt, at }: (typeof arrivals)[number], index: number): boolean => {
     const previous = arrivals[first + index] ?? { sentAt, at };
     const isNext = sentAt >= previous.sentAt && sentAt - previous.sentAt <= interval + wait;
