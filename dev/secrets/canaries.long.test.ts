@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { ShopServers } from '../../extensions/check/in-place/testing/shop-servers.ts';
 import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { RedisServer } from '../../runner/campaign/queue/testing/redis-server.ts';
-import { CANARIES, leaksIn } from './testing/canaries.ts';
+import { CANARIES, filesBelow, leaksIn } from './testing/canaries.ts';
 import { LeakyProject } from './testing/leaky-project.ts';
 import { PACKAGES } from '../../extensions/programs/commands/try/testing/packages.ts';
 
@@ -210,6 +210,8 @@ it('leaks nothing of a configuration file or a session, and still replays a logi
     'schema.sql': 'create table sessions (token text); create table orders (key text);',
     '.env': 'DATABASE_URL=postgres://app@db.invalid/dev',
     'signing.pem': '',
+    // Only the tests read this file, and no name in it or of it suggests a secret.
+    'test data/partners.json': { acme: 'x9Acme4k7Qz2Lm8Rt5Wb' },
     ...settings(CANARIES.used),
   });
   const { code, output } = await project.lockstep('check --keep --jobs 1 --verbose -- node login-test.mjs');
@@ -222,6 +224,11 @@ it('leaks nothing of a configuration file or a session, and still replays a logi
   expect(events).toContain('0rd3r1a2b3c4d5e6f7a8b9');
   await expectCodes(project, [[1, `replay ${trace}`, 'every event matches']]);
   expect(project.leaks('lockstep/recorded/requests.jsonl', 'config/local.json')).toEqual([]);
+  expect(
+    filesBelow(project.folder)
+      .filter((path) => project.read(path).includes('x9Acme'))
+      .toSorted(),
+  ).toEqual(['lockstep/recorded/requests.jsonl', 'test data/partners.json']);
   writeTree(project.folder, settings(`${CANARIES.used}-2`));
   const kept = `--system ${project.find(/^lockstep.experiments.race-post-orders/)} --seed 1 --no-shrink`;
   await expectCodes(project, [[1, kept, 'VIOLATED  no-race']]);

@@ -139,6 +139,7 @@ async function searched(
   interrupt: Interrupt,
 ): Promise<CheckReport> {
   const began = host.clock();
+  knownSecrets().addPossibleOrigins(recording?.filesRead ?? []);
   const { forMs, maxExperiments, jobs, shard, out, keeps } = request;
   const size = jobs ?? Math.min(host.processors, Math.ceil(totalmem() / BYTES_PER_WORKER));
   const workers =

@@ -190,3 +190,15 @@ it.each([
 ])('takes %s for a secret beside the code %s: %s', (line, code, isSecret) => {
   expect(secretsOf({ '.env': line, 'app.js': code }).all()).toHaveLength(Number(isSecret));
 });
+
+it('traces the credentials of a request to any file or variable, from which another thread resolves them', () => {
+  const [ofFile, ofLogin, ofShell, id] = ['1', '2', '3', '4'].map((each) => `x9Acme4k7Qz2Lm8Rt5W${each}`);
+  const known = secretsOf({ 'my data/list.json': { acme: ofFile, ann: ofLogin, id } }, { PARTNER: ofShell });
+  known.addPossibleOrigins([join(known.folder, 'my data/list.json')]);
+  expect(listed(known)).toEqual({});
+  const authorization = `Basic ${btoa(`ann:${ofLogin}`)}`;
+  known.addUsedIn(JSON.stringify({ 'x-api-key': ofFile, authorization, path: `/?token=${ofShell}`, id }));
+  expect(Object.values(listed(known))).toEqual([ofShell, ofFile, ofLogin]);
+  const other = new KnownSecrets(known.folder, () => ({ PARTNER: ofShell }));
+  expect(known.all().map(({ name }) => other.valueOf(name))).toEqual([ofShell, ofFile, ofLogin]);
+});

@@ -10,7 +10,7 @@ import {
   sourcesIn,
 } from './env-files.ts';
 import { Masker } from './markers.ts';
-import { hideCredentials } from './positions.ts';
+import { credentialsIn, hideCredentials } from './positions.ts';
 import {
   isCredentialName,
   looksGenerated,
@@ -45,6 +45,12 @@ const WORD = /^[a-z_]{1,16}$/i;
 /** Replaces the characters that a marker cannot have. */
 const inMarker = (name: string): string => name.replace(/\\/g, '/').replace(/[^\w./-]/g, '_');
 
+/** A marker's path must lead to the file again, so other characters are escaped in it. */
+const escapedPath = (path: string): string =>
+  path.replace(/\\/g, '/').replace(/[^\w./-]/g, (each) => `_u${each.charCodeAt(0)}_`);
+const unescapedPath = (name: string): string =>
+  name.replace(/_u(\d+)_/g, (_escape, code: string) => String.fromCharCode(Number(code)));
+
 /** Returns the parts of variables. The content of a key file that one names, from `folder`, is `NAME.content`. */
 function partsIn(variables: Variables, folder: string): readonly Part[] {
   const contents = Object.entries(variables)
@@ -70,6 +76,10 @@ export class KnownSecrets {
   /** The files that a search has found. */
   private readonly found = new Set<string>();
   private readonly searched = new Set<string>();
+  /** The files that the recorded tests have read. One counts as configuration once a credential is traced to it. */
+  private readonly possibleOrigins = new Set<string>();
+  /** The values that have served as credentials. In any source, they are secret whatever their name is. */
+  private readonly used = new Set<string>();
   private ofEnvironment: Variables = {};
   private cached: { masker?: Masker; values?: ReadonlyMap<string, string>; literals?: Map<string, boolean> } =
     {};
@@ -95,6 +105,25 @@ export class KnownSecrets {
   /** Adds a file that a program has opened, if it may hold settings. */
   addOpened(file: string): void {
     if (mayHoldSettings(file)) this.readSettings(file);
+  }
+
+  /** Adds files from which a credential may have come. */
+  addPossibleOrigins(files: readonly string[]): void {
+    for (const file of files.filter(mayHoldSettings)) this.possibleOrigins.add(file);
+  }
+
+  /** Traces the credentials in a later run's input to their variables and files, so that markers can replace them. */
+  addUsedIn(input: string): void {
+    const values = credentialsIn(input, (value) => this.isLiteral(value)).filter(
+      (value) => !this.used.has(value),
+    );
+    if (values.length === 0) return;
+    for (const value of values) this.used.add(value);
+    for (const file of this.possibleOrigins) {
+      const bytes = smallFile(file);
+      if (values.some((value) => bytes.includes(value))) this.readSettings(file);
+    }
+    this.cached = {};
   }
 
   private readSettings(file: string): void {
@@ -166,7 +195,7 @@ export class KnownSecrets {
       ...[...this.settings]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([file, parts]) => ({
-          name: inMarker(relative(this.directory, file)),
+          name: escapedPath(relative(this.directory, file)),
           parts,
           isExample: isExampleFile(file),
           isHidden: true,
@@ -189,7 +218,10 @@ export class KnownSecrets {
     return sources
       .filter(({ isExample }) => !isExample)
       .flatMap((source) =>
-        secretsAmong(source.parts, source.name === ENVIRONMENT || source.isSettings ? ENVIRONMENT : 'file')
+        secretsAmong(
+          source.parts.map((part) => (this.used.has(part.value) ? { ...part, isNamedSecret: true } : part)),
+          source.name === ENVIRONMENT || source.isSettings ? ENVIRONMENT : 'file',
+        )
           .slice(0, source.isSettings ? MAX_SECRETS_OF_SETTINGS : Infinity)
           .filter(({ value }) => !published.has(value))
           .filter((part) => !this.isPublic(part))
@@ -235,7 +267,7 @@ export class KnownSecrets {
   /** Returns the current value for the name in a marker. If its source lacks it, any other may have it. */
   valueOf(name: string): string | undefined {
     const [plain = '', source = ENVIRONMENT] = name.split('@');
-    const file = resolve(this.directory, source);
+    const file = resolve(this.directory, unescapedPath(source));
     if (source !== ENVIRONMENT && !this.files.has(file)) {
       this.readSettings(file);
       if (this.settings.get(file)?.some((part) => inMarker(part.name) === plain) !== true) this.read(file);

@@ -84,3 +84,14 @@ export function hideCredentials(text: string, isPublic: (value: string) => boole
     });
   });
 }
+
+/** Returns the values that {@link hideCredentials} would replace, and the secret half of each Basic login. */
+export function credentialsIn(text: string, isPublic: (value: string) => boolean): readonly string[] {
+  const values = Array.from(hideCredentials(text, isPublic).matchAll(/\*{6,}/g), ({ 0: { length }, index }) =>
+    text.slice(index, index + length),
+  );
+  const logins = Array.from(text.matchAll(/\bBasic ([\w+/]+)/g), ([, login = '']) =>
+    Buffer.from(login, 'base64').toString().split(/:(.*)/s, 2),
+  ).map(([user = '', password = '']) => (password === '' ? user : password));
+  return [...new Set([...values, ...logins.filter(isPlausible)])];
+}

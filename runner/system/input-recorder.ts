@@ -175,6 +175,8 @@ export class InputRecorder {
     const isInput = !isWritten() && this.isOwnCode(new Error(name));
     // The system may just have loaded a secret.
     if (isInput) knownSecrets().readEnvironment();
+    if (isInput && name.startsWith(INPUT_KINDS.file))
+      knownSecrets().addOpened(resolve(this.directory, name.slice(INPUT_KINDS.file.length)));
     // The digest must not depend on the options of the read, such as an encoding, or `current` could not repeat it.
     this.digests.set(name, isInput ? (currentDigest(name, this.directory) ?? digestOf(value)) : null);
   }

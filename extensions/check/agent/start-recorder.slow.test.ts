@@ -18,7 +18,12 @@ async function recorded(test: string, { files = {}, options = [] as string[] } =
   const envFileList = join(cwd, 'env-files.txt');
   writeFileSync(
     join(cwd, 'agent.cjs'),
-    await bundleAgent('start-recorder', { hubPort: hub.port, envFileList, observesStart: false }),
+    await bundleAgent('start-recorder', {
+      hubPort: hub.port,
+      envFileList,
+      fileList: join(cwd, 'none'),
+      observesStart: false,
+    }),
   );
   const { stdout } = await promisify(execFile)(
     process.execPath,

@@ -16,9 +16,11 @@ import { Requests } from './requests.ts';
 import { pathOf } from './source-lines.ts';
 
 const ENV_FILE = /\.env(?:[._-][\w.-]+)?(?<!\.[cm]?[jt]s|\.json)$/;
+/** A cache has copies of the sources, under paths that do not last. */
+const NO_ORIGIN = /\/(?:node_modules|jest_\w+|tsx-\w+)\/|^\/(?:proc|sys|dev)\//;
 
 /** Installs the parts of the agent that a recording needs. The sandbox redirects the process's connections. */
-export function start({ hubPort, envFileList, observesStart }: RecorderSettings): void {
+export function start({ hubPort, envFileList, fileList, observesStart }: RecorderSettings): void {
   const hub = connectToHub<RecorderApi>(hubPort, {});
   renameAcrossOverlays();
   syncBuiltinESMExports();
@@ -33,6 +35,7 @@ export function start({ hubPort, envFileList, observesStart }: RecorderSettings)
   const reportLoss = (description: string): void => void hub.call('lost', description);
   recordOtherInjectors({ hubPort, readVariables, hasInject, reportLoss });
   listEnvFiles(envFileList);
+  listFilesRead(fileList);
   // Older test runners start a worker for each processor. The sandbox has already changed `availableParallelism`.
   patch(os, 'cpus', (_self, _args, cpus) => (cpus() as unknown[]).slice(0, 1));
   syncBuiltinESMExports();
@@ -74,6 +77,25 @@ function listEnvFiles(list: string): void {
     add(file);
   if ('loadEnvFile' in process) watch(process, 'loadEnvFile', /./);
   watch(fs, 'readFileSync', ENV_FILE);
+}
+
+/** Lists the files that the process reads whole, since a credential of a request may come from any of them. */
+function listFilesRead(list: string): void {
+  const { appendFileSync, existsSync } = fs;
+  const seen = new Set<string>();
+  const readers = [
+    [fs, 'readFileSync'],
+    [fs, 'readFile'],
+    [fs.promises, 'readFile'],
+  ] as const;
+  for (const [target, name] of readers)
+    patch(target, name, (_self, args, read) => {
+      const [file] = args;
+      const path = typeof file === 'string' || file instanceof URL ? pathOf(String(file)) : null;
+      if (path !== null && !NO_ORIGIN.test(path) && seen.size < seen.add(path).size && existsSync(list))
+        appendFileSync(list, `${path}\n`);
+      return read(...args);
+    });
 }
 
 function reportListeners(hub: Channel<RecorderApi>): void {

@@ -54,6 +54,7 @@ function withoutSecretDumps(_key: string, row: unknown): unknown {
 
 /** Replaces the secrets in an experiment, and the signatures of bodies, which a rotation would invalidate. */
 export function maskedExperiment(data: ExperimentData): unknown {
+  knownSecrets().addUsedIn(JSON.stringify(data));
   const secrets = knownSecrets().all();
   const unsigned = mapHeaders(JSON.stringify(data, withoutSecretDumps), (header, body) =>
     header.replace(SIGNATURE, (signature) => {
@@ -80,6 +81,7 @@ export function unmaskedExperiment(data: unknown): unknown {
       return secret === undefined ? marker : signatureOf(secret, form, header, body);
     }),
   );
+  secrets.addUsedIn(json);
   const unmasked: unknown = JSON.parse(json);
   const missing = missingSecrets(JSON.stringify({ ...(unmasked as object), variables: null }));
   if (missing !== null) throw new Error(`experiment: ${missing}`);

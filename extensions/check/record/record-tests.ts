@@ -77,7 +77,7 @@ export async function recordTests(
     const result = await inTestSandbox<TestRecording | { readonly hiding: readonly string[] }>(
       databases,
       { directory, variables },
-      async ({ sandbox, env, collector, envFiles, empty }) => {
+      async ({ sandbox, env, collector, envFiles, filesRead, empty }) => {
         const options = (own: object): RunOptions => ({
           env: { ...inheritedEnv(), ...UNATTENDED, ...own, ...env },
           timeoutMs: TIMEOUT_MS,
@@ -160,6 +160,7 @@ export async function recordTests(
           exitCode: outcome.exitCode,
           startedService,
           variables: ofTests,
+          filesRead: filesRead(),
           ...(cutShort !== undefined && { cutShort }),
           ...(untestedRoutes.length > 0 && { untestedRoutes }),
           notes,

@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
+import { mayHoldSettings } from '../../../platform/secrets/settings-files.ts';
 import { readerOf } from '../experiments/state/stores.ts';
 import {
   Sandbox,
@@ -27,6 +28,8 @@ export interface TestSandbox {
   readonly collector: RequestCollector;
   /** Returns the paths of the env files that the processes have loaded. */
   envFiles(this: void): readonly string[];
+  /** Returns the paths of the files that they have read, and that may hold settings. */
+  filesRead(this: void): readonly string[];
   /** The SQL servers that began without tables, by node name. */
   readonly empty: readonly string[];
 }
@@ -89,13 +92,21 @@ export async function inTestSandbox<T>(
     opened.push({ close: async () => void (await collector.requests()) });
     sandbox.routeTests(new Map([...routes, [hubPort, hubPort]]));
     const [preload, envFileList] = [join(folder, 'agent.cjs'), join(folder, 'env-files.txt')];
-    writeFileSync(preload, await bundleAgent('start-recorder', { hubPort, envFileList, observesStart }));
-    writeFileSync(envFileList, '');
+    const fileList = join(folder, 'files.txt');
+    writeFileSync(
+      preload,
+      await bundleAgent('start-recorder', { hubPort, envFileList, fileList, observesStart }),
+    );
+    for (const list of [envFileList, fileList]) writeFileSync(list, '');
+    const pathsIn = (list: string): readonly string[] => [
+      ...new Set(readFileSync(list, 'utf8').match(/.+/g)),
+    ];
     return await work({
       sandbox,
       env: { LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
       collector,
-      envFiles: () => [...new Set(readFileSync(envFileList, 'utf8').match(/.+/g))],
+      envFiles: () => pathsIn(envFileList),
+      filesRead: () => pathsIn(fileList).filter(mayHoldSettings),
       empty,
     });
   } finally {

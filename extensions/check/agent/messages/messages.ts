@@ -62,6 +62,8 @@ export interface ConnectionAttempt {
 export interface RecorderSettings extends Pick<AgentSettings, 'hubPort'> {
   /** The file to which the agent appends the path of each env file that the process loads. */
   readonly envFileList: string;
+  /** The file to which each process appends the paths of all files that it reads, apart from those of packages and caches. */
+  readonly fileList: string;
   /** Whether the agent reports HTTP servers instead of requests. */
   readonly observesStart: boolean;
 }
