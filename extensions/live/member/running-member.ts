@@ -209,7 +209,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     this.requests = new LeaderRequests({
       self: nodeNumber(this.name),
-      isSuspended: () => this.outcomes.suspension !== null,
+      isSuspended: () => !this.outcomes.canLead,
       awaits: (voter) => this.outcomes.earlier.awaits(voter),
       isStalled: () => this.outcomes.earlier.stall !== null,
       whenFinal: (release) => this.outcomes.whenFinal(release),

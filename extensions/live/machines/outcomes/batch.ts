@@ -65,14 +65,14 @@ export function positionOf(index: number, state: unknown): number {
 /** Passes each command to `apply`, which throws if the command fails. It is told whether the command is known to. */
 export function runCommands(
   { commands, failed: known }: Batch,
-  apply: (command: unknown, hasFailed: boolean) => Outcome<unknown>,
+  apply: (command: unknown, hasFailed: boolean, offset: number) => Outcome<unknown>,
   asNew?: NewBatch,
 ): Run | Thrown {
   const outcomes: Outcome<unknown>[] = [];
   const failed: number[] = [];
   for (const command of commands) {
     const hasFailed = known?.[failed.length] === outcomes.length;
-    const ran = outcomeOf(() => apply(command, hasFailed));
+    const ran = outcomeOf(() => apply(command, hasFailed, outcomes.length));
     if (!('error' in ran)) {
       outcomes.push(ran.value);
       continue;

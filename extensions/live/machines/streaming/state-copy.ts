@@ -54,8 +54,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
   private unconfirmed: string[] = [];
   /** The command that has stopped a batch halfway, so that no other can be run. */
   private thrown: Thrown | null = null;
-  /** Whether a command that has failed in the cluster has had an effect here, so that none is run any more. */
-  private skipsFailures = false;
+  /** The commands that have failed in the cluster but not here, as `position:offset`. They are not run again. */
+  private readonly skipped = new Set<string>();
   /** Whether a snapshot is reading the state, or is about to. No further batch may begin meanwhile. */
   private isBeingRead = false;
   /** Continues a snapshot that waits for the unconfirmed batches. */
@@ -97,8 +97,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
     await copy.restore(snapshot);
     for (const other of await readdir(folder))
       if (other.startsWith('snapshot-') && other !== name) await rm(join(folder, other));
-    copy.journal = await Journal.open(folder, found.position, position, (batch) => {
-      if (copy.isIntact) copy.replay(batch as Batch);
+    copy.journal = await Journal.open(folder, found.position, position, (batch, at) => {
+      if (copy.isIntact) copy.replay(batch as Batch, at);
     });
     if (!copy.isIntact) await copy.rebuild();
     return copy;
@@ -121,7 +121,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
     // the log.
     const text = JSON.stringify(batch.commands);
     const copied = { commands: JSON.parse(text) as unknown[], failed: batch.failed, version: batch.version };
-    const run = this.runInPlace(copied, (result) => appliedOutcome(() => plainCopy(result)), asNew);
+    const position = this.position + this.unconfirmed.length;
+    const run = this.runInPlace(copied, position, (result) => appliedOutcome(() => plainCopy(result)), asNew);
     if (!this.isIntact) return null;
     if (run.kind === 'thrown') return (this.thrown = run);
     const { length } = run.outcomes;
@@ -217,23 +218,29 @@ export class StateCopy<M extends StreamingMachineTypes> {
 
   /**
    * A failed command is run too, because it may have changed the leader's state before it threw. A machine with a
-   * version promises that it has not, so another version skips it.
+   * version promises that it has not, so another version skips it. If a failed command does not throw, the state is
+   * discarded, and only that command is skipped from then on.
    */
   private runInPlace(
     batch: Batch,
+    position: number,
     outcomeFor: (result: unknown) => Outcome<unknown>,
     asNew?: NewBatch,
   ): Run | Thrown {
     const { machine, version } = this.service;
-    const apply = (command: unknown, hasFailed: boolean): Outcome<unknown> => {
-      if (hasFailed && (this.skipsFailures || batch.version !== version)) throw new Error(FAILED_ELSEWHERE);
+    const { size } = this.skipped;
+    const apply = (command: unknown, hasFailed: boolean, offset: number): Outcome<unknown> => {
+      const isSkipped = hasFailed && (batch.version !== version || this.skipped.has(`${position}:${offset}`));
+      // A discarded state says nothing about the rest of the batch.
+      if (isSkipped || this.skipped.size > size) throw new Error(FAILED_ELSEWHERE);
       const result = machine.apply(this.state, command);
       if (!hasFailed) return outcomeFor(result);
-      this.skipsFailures = true;
+      this.skipped.add(`${position}:${offset}`);
       this.discard();
-      this.service.warn(
-        'apply has accepted a command that has failed on a member with the same machineVersion. This member builds its state again without that command: raise machineVersion whenever apply accepts other commands than before',
-      );
+      if (size === 0)
+        this.service.warn(
+          'apply has accepted a command that has failed on a member with the same machineVersion. For each such command, this member builds its state again without it. Its state differs from the others if that command has changed theirs before it threw: raise machineVersion whenever apply accepts other commands than before',
+        );
       throw new Error(FAILED_ELSEWHERE);
     };
     return runCommands(batch, apply, asNew);
@@ -246,30 +253,30 @@ export class StateCopy<M extends StreamingMachineTypes> {
     );
   }
 
-  private replay(batch: Batch): void {
-    const { skipsFailures } = this;
-    const run = this.runInPlace(batch, () => NO_RESULT);
-    // After the effect of a failed command, any other may throw.
-    if (run.kind === 'thrown' && skipsFailures === this.skipsFailures)
+  /** Returns false if a failed command has had an effect, so that the replay must begin again. */
+  private replay(batch: Batch, position: number): boolean {
+    const { size } = this.skipped;
+    const run = this.runInPlace(batch, position, () => NO_RESULT);
+    if (this.skipped.size > size) return false;
+    if (run.kind === 'thrown')
       throw new StartError(
         `apply has thrown "${run.error}" for a stored command that has succeeded before. The folder is intact: start a version of the service that can apply that command (docs/real-machines/raft.md#upgrade-your-service)`,
       );
+    return true;
   }
 
   private async readAgain(): Promise<void> {
     await this.maintenance?.catch(() => undefined);
     await this.journal.flush();
-    const { skipsFailures } = this;
     const snapshot = this.snapshots.at(-1) as SnapshotFile;
     await this.restore(snapshot);
     for (let next = snapshot.position; next < this.position && !this.closing.signal.aborted;) {
       const found = await this.journal.read(next);
       if (found === null) throw missingFile(`the journal in ${this.folder}`);
       for (const batch of batchesIn(found.text).slice(next - found.first)) {
-        this.replay(batch as Batch);
-        if (skipsFailures !== this.skipsFailures) return this.readAgain();
+        if (!this.replay(batch as Batch, next)) return this.readAgain();
+        next += 1;
       }
-      next = found.end;
     }
     this.thrown = null;
     this.isIntact = !this.closing.signal.aborted;

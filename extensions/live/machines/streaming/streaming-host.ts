@@ -79,7 +79,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   get isIntact(): boolean {
-    return this.live.isIntact;
+    return this.opened?.isIntact ?? false;
   }
 
   async open(folder: string, saved: { readonly state: unknown } | null): Promise<void> {
@@ -109,7 +109,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     this.checkFiles();
     await write();
     this.saved = state as StoredStateRef;
-    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
+    this.maintain();
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
   }
 
@@ -142,6 +142,8 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
       const onRebuilt = (): void => {
         if (!copy.isIntact) return;
         this.rebuilding.delete(copy);
+        // A snapshot that is due spares the next rebuild this journal.
+        if (copy === this.live) this.maintain();
         this.port.resume();
       };
       this.inBackground(copy.rebuild().then(onRebuilt));
@@ -339,6 +341,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     const done = this.cleanupQueue.then(task);
     this.cleanupQueue = done.catch(() => undefined);
     return done;
+  }
+
+  private maintain(): void {
+    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
   }
 
   /** Halts the member if the work fails. */
