@@ -167,3 +167,25 @@ it('a value that the last release has acknowledged keeps its effect, although it
   await expect(after.propose('date')).rejects.toMatchObject(FAILED);
   expect(await after.read('all')).toEqual([new Date(0), 'text']);
 });
+
+it('a BigInt that the last release has acknowledged can move, and survives snapshots', async () => {
+  const { local, members } = await clusterOfReleases({ a: old }, 'plain', false, 1);
+  const machine = {
+    initial: [],
+    apply: (state: unknown[], word: string) => ({
+      state: word === 'shift' ? state.slice(1) : [...state, word === 'big' ? { count: 1n } : word],
+      result: null,
+    }),
+    query: (state: unknown[]) => state,
+  };
+  const settings = { machine, raft: { ...local.settings('a').raft, snapshotThreshold: 10, trailingLogs: 5 } };
+  await members.a.stop();
+  const before = await local.start('a', { machine });
+  for (const word of ['first', 'big']) await before.propose(word);
+  await before.stop();
+  local.releases.delete('a');
+  const after = await local.start('a', settings);
+  for (const word of ['shift', ...MANY]) await after.propose(word);
+  await after.stop();
+  expect(await (await local.start('a', settings)).read('all')).toEqual([{ count: 1n }, ...MANY]);
+});

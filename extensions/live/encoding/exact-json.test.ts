@@ -26,7 +26,7 @@ describe('exact JSON', () => {
     const { data } = fc.letrec((tie) => ({
       data: fc.oneof(
         { maxDepth: 4 },
-        fc.constantFrom(-1, 0, 2, 1e9, null, '"$length":'),
+        fc.constantFrom(-1, 0, 2, 1e9, null, -2, 1n, -(10n ** 30n), '"$length":'),
         fc.array(fc.option(tie('data'), { nil: undefined }), { maxLength: 3 }),
         fc.array(fc.tuple(key, tie('data')), { maxLength: 4 }).map((fields) => Object.fromEntries(fields)),
       ),
@@ -37,6 +37,10 @@ describe('exact JSON', () => {
       }),
       { seed: 1, numRuns: 500 },
     );
+  });
+
+  it('rejects a BigInt without its digits', () => {
+    expect(() => fromExactJson('{"$length":-2,"$items":[]}')).toThrow(SyntaxError);
   });
 
   it('rejects a sparse array with an impossible length', () => {

@@ -13,6 +13,12 @@ interface SparseArray {
  */
 const ESCAPED = -1;
 
+/**
+ * The length that marks a BigInt, whose only item has its digits. A state that release 0.5.0 has acknowledged can contain
+ * one. That release cannot store it, and refuses this length.
+ */
+const BIGINT = -2;
+
 /** The maximum length of a sparse array. It exceeds that of any array indexed by node id. In a longer one, undefined becomes null. */
 const MAX_LENGTH = 2 ** 16;
 
@@ -24,6 +30,7 @@ export function toExactJson(value: unknown): string {
   // The common case avoids a replacer function, which is many times slower.
   if (!needsReplacer(value)) return JSON.stringify(value);
   return JSON.stringify(value, (_key, item: unknown) => {
+    if (typeof item === 'bigint') return { $length: BIGINT, $items: [[0, String(item)]] };
     if (Array.isArray(item))
       return item.length <= MAX_LENGTH && item.includes(undefined) ? toSparse(item) : item;
     if (!isSparse(item)) return item;
@@ -51,9 +58,9 @@ function expandAll(value: unknown): unknown {
   return isSparse(value) ? expandSparse(value) : value;
 }
 
-/** Returns whether the value contains an array with an undefined element, or an object that may need escaping. */
+/** Returns whether the value contains a BigInt, an array with an undefined element, or an object that may need escaping. */
 function needsReplacer(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
+  if (typeof value !== 'object' || value === null) return typeof value === 'bigint';
   if (Array.isArray(value)) return value.includes(undefined) || value.some(needsReplacer);
   // `for…in` avoids allocating an array per object, which matters when a whole log is scanned.
   for (const key in value)
@@ -76,6 +83,8 @@ function isSparse(item: unknown): item is SparseArray {
 function expandSparse({ $length: length, $items: items }: SparseArray): unknown {
   if (length === ESCAPED && Array.isArray(items) && items.every((item) => Array.isArray(item)))
     return Object.fromEntries(items);
+  const digits = length === BIGINT && Array.isArray(items) ? (items as SparseArray['$items'])[0]?.[1] : null;
+  if (typeof digits === 'string') return BigInt(digits);
   const isLength = Number.isInteger(length) && length >= 0 && length <= MAX_LENGTH;
   if (!isLength || !Array.isArray(items)) throw new SyntaxError('an array by node has no valid length');
   const array = new Array<unknown>(length).fill(undefined);

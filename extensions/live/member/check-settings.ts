@@ -3,6 +3,7 @@ import { parseAddress } from '../../../core/controller/index.ts';
 import { optionErrors } from '../../../core/raft/index.ts';
 import type { MachineTypes, RaftOptions } from '../../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
+import { checkPlain } from '../encoding/plain-copy.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { StartError } from '../start-error.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
@@ -134,7 +135,7 @@ export function startFailure(error: unknown): unknown {
  */
 export function isPlain(value: unknown): boolean {
   try {
-    return isDeepStrictEqual(fromExactJson(toExactJson(value)), value);
+    return isDeepStrictEqual(fromExactJson(toExactJson(checkPlain(value))), value);
   } catch {
     return false;
   }

@@ -165,6 +165,7 @@ it.each<[string, (settings: MemberSettings<Sum>) => object, RegExp]>([
   ['no file', () => ({ identity: { cert: 'none', key: 'none', ca: 'none' } }), /cannot read none/],
   ['another name', () => ({ members: { z: 'localhost:1' } }), /that of a, and the members are z: add it/],
   ['no port', () => ({ members: { a: 'localhost' } }), /members.a has to be HOST:PORT/],
+  ['a BigInt', () => ({ machine: { ...sum, initial: 1n } }), /has to be plain JSON data/],
   ['a Map', () => ({ machine: { ...sum, initial: new Map() } }), /has to be plain JSON data/],
   ['unsound options', () => ({ raft: { heartbeatTimeout: 1 } }), /raft: .* must be/],
   ['a file as folder', ({ identity }) => ({ folder: identity.cert }), /ENOTDIR|EEXIST/],

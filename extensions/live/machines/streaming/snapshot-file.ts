@@ -1,6 +1,6 @@
 import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { plainCopy } from '../../encoding/plain-copy.ts';
+import { NotPlainError, plainCopy } from '../../encoding/plain-copy.ts';
 import { StartError } from '../../start-error.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
 import { recordOf, textOf } from '../../storage/records.ts';
@@ -126,7 +126,13 @@ function captureItems(
   const next = async (): Promise<IteratorResult<unknown>> => {
     const result = await (first ?? iterator.next());
     first = null;
-    return result.done === true ? result : { value: plainCopy(result.value, Infinity) };
+    try {
+      return result.done === true ? result : { value: withinLimits(copyOf, result.value) };
+    } catch (error) {
+      // A loop does not end an iterator whose `next` has thrown.
+      await iterator.return?.();
+      throw error;
+    }
   };
   const end = async (): Promise<IteratorResult<unknown>> =>
     (await iterator.return?.()) ?? { done: true, value: undefined };
@@ -142,7 +148,7 @@ function copyItems(items: Iterable<unknown>): Iterable<unknown> {
   const flat: unknown[] = [];
   for (const item of items) {
     flat.push(Array.isArray(item) ? item.length : -1);
-    for (const part of Array.isArray(item) ? item : [item]) flat.push(plainCopy(part, Infinity));
+    for (const part of Array.isArray(item) ? item : [item]) flat.push(withinLimits(copyOf, part));
   }
   return (function* () {
     for (let at = 0; at < flat.length;) {
@@ -153,6 +159,21 @@ function copyItems(items: Iterable<unknown>): Iterable<unknown> {
   })();
 }
 
+/** Items have no limit on their levels, apart from the size of the stack. */
+function copyOf(item: unknown): unknown {
+  return plainCopy(item, Infinity);
+}
+
+/** @throws {NotPlainError} if the item overflows the stack, or its text is too long for a string */
+function withinLimits<Result>(convert: (item: unknown) => Result, item: unknown): Result {
+  try {
+    return convert(item);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    throw new NotPlainError(`an item is too deep or too large for JSON (${error.message})`, { cause: error });
+  }
+}
+
 async function* recordsOf(
   items: Iterable<unknown> | AsyncIterable<unknown>,
   signal: AbortSignal,
@@ -160,7 +181,7 @@ async function* recordsOf(
   let texts: string[] = [];
   let size = 0;
   for await (const item of items) {
-    const text = JSON.stringify(item ?? null);
+    const text = withinLimits(JSON.stringify, item ?? null);
     texts.push(text);
     size += text.length;
     if (size < RECORD_SIZE) continue;

@@ -218,6 +218,36 @@ it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1
   },
 );
 
+it.each([
+  ['contains itself', (first: unknown[]) => first],
+  ['is too deep for the stack', () => null],
+])('warns of a snapshot item that %s, and ends the iteration', async (_what, innermost) => {
+  const item: unknown[] = [];
+  let last = item;
+  for (let level = 0; level < (innermost(item) === null ? 100_000 : 2); level += 1) last.push((last = []));
+  last.push(innermost(item));
+  let ended = 0;
+  function* items() {
+    try {
+      yield item as never;
+    } finally {
+      ended += 1;
+    }
+  }
+  const asyncItems = async function* () {
+    yield* await Promise.resolve(items());
+  };
+  for (const snapshot of [items, asyncItems]) {
+    const copy = await create<List>({ ...machine, snapshot }, newFolder());
+    apply(copy, numbersBelow(20));
+    await saved(copy);
+    await copy.close();
+    expect((await open(machine, copy.folder, 1)).query(null)).toEqual(numbersBelow(20));
+  }
+  expect(warnings).toEqual(Array(2).fill(expect.stringContaining('Nothing is lost')));
+  expect(ended).toBe(2);
+});
+
 it('says that a command was applied if its apply is async, so that its result is not plain data', async () => {
   const copy = await create({ ...machine, apply: () => Promise.resolve(1) as never }, newFolder());
   expect(apply(copy, ['a'])).toEqual([
