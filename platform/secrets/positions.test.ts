@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { matchesRecorded } from '../../sim/runs/trace/withheld-bytes.ts';
-import { hideCredentials } from './positions.ts';
+import { abbreviateGenerated, hideCredentials } from './positions.ts';
 
 const GENERATED = 'made4up7key1for3a9test';
 const POSITIONS = [
@@ -34,6 +34,7 @@ it.each(POSITIONS)('hides a generated or a readable value in %j, however often t
 it.each([
   'set-cookie: sid=VALUE; Path=/',
   'the header was Bearer VALUE',
+  'fetching http://rates/latest?app_id=VALUE&base=USD',
   '["x-api-key","VALUE"]',
   '&quot;secret&quot;:&quot;VALUE&quot;',
 ])('hides a generated value in %j', (text) => {
@@ -46,6 +47,8 @@ it.each([
   '{"password":"must be longer","token":"expired","secret":"((secret:API_KEY))","fencingToken":"17"}',
   'update users set password = $1, token_expires = now()',
   '["password","created_at"]',
+  `/items?cursor=${GENERATED}&of=65a1b2c3d4e5f6a7b8c9d0e1&since=2026-01-02T03:04:05Z`,
+  'the Basic settings…',
   'authorization: Bearer ((secret:API_KEY))\r\n',
 ])('leaves %j as it is', (text) => {
   expect(hideCredentials(text)).toBe(text);
@@ -77,4 +80,21 @@ it('keeps any JSON valid, and comparable with the original in a replay', () => {
     }),
     { seed: 1, numRuns: 1000 },
   );
+});
+
+it.each([...POSITIONS, 'it sent Bearer VALUE', 'cookie: sid=VALUE'])(
+  'leaves at most five characters of a value that is cut in %j',
+  (text) => {
+    const [before] = text.split('VALUE');
+    for (let length = 6; length <= GENERATED.length; length += 1)
+      expect(hideCredentials(`${before}${GENERATED.slice(0, length)}…`)).toBe(
+        `${before}${'*'.repeat(length)}…`,
+      );
+  },
+);
+
+it('abbreviates generated words, but no name, id, time or marker', () => {
+  const rest =
+    'oauth2_s3_v2_tokens 65a1b2c3d4e5f6a7b8c9d0e1 2026-01-02T03:04:05Z ((secret:A1B2C3D4E5F6G7H8I9))';
+  expect(abbreviateGenerated(`SISMEMBER ${GENERATED} ${rest}`)).toBe(`SISMEMBER …st ${rest}`);
 });

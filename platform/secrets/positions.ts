@@ -8,7 +8,7 @@ import { isCredentialName, isPlausible, looksRandom } from './recognise.ts';
 
 /** Most texts have none of these, and need no further search. */
 const HINT =
-  /pass|pwd|secret|token|key|auth|cookie|credential|session|signature|bearer|_live_|gh[opsu]_|xox|akia/i;
+  /pass|pwd|secret|token|key|auth|cookie|credential|session|signature|bearer|_live_|gh[opsu]_|xox|akia|basic |[?&]\w+=/i;
 
 const NAME = String.raw`(?<![\w.-])(?<name>[\w.-]{3,80})`;
 const QUOTE = String.raw`(?:\\*["'\x60]|&quot;|&apos;|&#39;)`;
@@ -38,9 +38,16 @@ const GENERATED = [
   String.raw`${NAME}${QUOTE},? ?${QUOTE}(?<value>${WORD}+)`,
 ].map(pattern);
 
-const AUTHORIZATION = pattern(String.raw`authorization${QUOTE}?[:,] ?${QUOTE}?[a-z-]+ (?<value>${WORD}{8,})`);
+/** A generated value in a query is a token under any name, unless it has the form of an id or a time, or orders work. */
+const QUERY = pattern(String.raw`[?&](?![\w-]*(?:idempoten|cursor|page))[\w-]+=(?<value>${WORD}+)`);
+const ID = /^(?:[\d.:TZ+-]+|[\da-f]{24}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/i;
+/** Matches a name such as `oauth2_s3_v2_tokens`. */
+const WORDS = /^[a-z\d]{1,12}(?:[_-][a-z\d]{1,12})+$/;
+const AUTHORIZATION = pattern(
+  String.raw`authorization${QUOTE}?[:,] ?${QUOTE}?[a-z-]+ (?<value>${WORD}{8,}|${WORD}{6,}(?=…))`,
+);
 const COOKIES = pattern(String.raw`cookie${QUOTE}?[:,] ?\[? ?${QUOTE}?(?<value>[^\r\n"'\\]+)`);
-const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()]+\))`);
+const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()…]+[)…])`);
 
 const stars = (value: string): string => '*'.repeat(value.length);
 
@@ -48,12 +55,13 @@ const stars = (value: string): string => '*'.repeat(value.length);
 function mapValues(
   text: string,
   at: RegExp,
-  map: (value: string, groups: Record<string, string>) => string,
+  map: (value: string, groups: Record<string, string>, isCut: boolean) => string,
 ): string {
   return text.replace(at, (match: string, ...rest: unknown[]) => {
     const groups = rest.at(-1) as Record<string, string>;
     const { value = '' } = groups;
-    return match.slice(0, -value.length) + map(value, groups);
+    const end = Number(rest.at(-3)) + match.length;
+    return match.slice(0, -value.length) + map(value, groups, text[end] === '…');
   });
 }
 
@@ -64,23 +72,29 @@ export function hideCredentials(text: string, isPublic: (value: string) => boole
     looksRandom(value) || (isPlausible(value) && !isPublic(value));
   const hideNamed = (value: string, name = ''): string =>
     isCredentialName(name) && isPrivate(value) ? stars(value) : value;
+  // A run cuts texts before they are masked, and too little may be left to look generated.
+  const isGenerated = (value: string, isCut: boolean): boolean =>
+    looksRandom(value) || (isCut && isPlausible(value));
   let hidden = mapValues(text, AUTHORIZATION, (value) => (isPrivate(value) ? stars(value) : value));
   for (const at of NAMED) hidden = mapValues(hidden, at, (value, { name }) => hideNamed(value, name));
   for (const at of GENERATED)
-    hidden = mapValues(hidden, at, (value, { name = 'token' }) =>
-      looksRandom(value) ? hideNamed(value, name) : value,
+    hidden = mapValues(hidden, at, (value, { name = 'token' }, isCut) =>
+      isGenerated(value, isCut) ? hideNamed(value, name) : value,
     );
+  hidden = mapValues(hidden, QUERY, (value) =>
+    looksRandom(value) && !ID.test(value) ? stars(value) : value,
+  );
   hidden = mapValues(hidden, COOKIES, (cookies) =>
-    cookies.replace(/(?<==)[\w+/=.~%:-]+/g, (value) =>
-      looksRandom(value.replaceAll('%', '')) ? stars(value) : value,
+    cookies.replace(/(?<==)[\w+/=.~%:-]+/g, (value, at: number) =>
+      isGenerated(value.replaceAll('%', ''), cookies[at + value.length] === '…') ? stars(value) : value,
     ),
   );
   return mapValues(hidden, INSERT, (row, { columns = '' }) => {
     const names = columns.split(',').map((column) => column.replace(/\W/g, ''));
     let at = 0;
-    return row.replace(/'([^']*)'|,/g, (part, value?: string) => {
+    return row.replace(/'([^'…]*)(['…])|,/g, (part, value?: string, end?: string) => {
       if (value === undefined) at += 1;
-      return value === undefined || /[\\"]/.test(value) ? part : `'${hideNamed(value, names[at])}'`;
+      return value === undefined || /[\\"]/.test(value) ? part : `'${hideNamed(value, names[at])}${end}`;
     });
   });
 }
@@ -94,4 +108,14 @@ export function credentialsIn(text: string, isPublic: (value: string) => boolean
     Buffer.from(login, 'base64').toString().split(/:(.*)/s, 2),
   ).map(([user = '', password = '']) => (password === '' ? user : password));
   return [...new Set([...values, ...logins.filter(isPlausible)])];
+}
+
+/**
+ * Reduces each generated word to its end, which still tells two apart. It is for the statements and rows of a finding,
+ * where no name need say that a value is a credential.
+ */
+export function abbreviateGenerated(text: string): string {
+  return text.replace(/\(\(secret:[^()]+\)\)|[\w+-]{16,}/g, (word) =>
+    looksRandom(word) && !ID.test(word) && !WORDS.test(word) ? `…${word.slice(-2)}` : word,
+  );
 }

@@ -280,6 +280,27 @@ it('shows the read that would have returned something else in sequence, and not 
   ]);
 });
 
+it('shows no generated value of a statement or a row, although nothing names it a credential', () => {
+  const key = 'made4up7key1for3a9test';
+  const read = (by: 'A' | 'B', spent: string) =>
+    call(by, `select * from vouchers where code = '${key}'`, { result: `${key}, ${spent}` });
+  const writes = (by: 'A' | 'B') => [
+    call(by, 'update vouchers set spent = true'),
+    call(by, 'insert into seats values (1)'),
+  ];
+  const finding = evaluate({
+    once: [rows('seats', 1)],
+    twice: outcome(FIRST, [rows('seats', 1)], { calls: [read('A', 'f'), ...writes('A'), read('B', 't')] }),
+    seen: outcome(BOTH, [rows('seats', 1, 1)], {
+      calls: [read('A', 'f'), read('B', 'f'), ...writes('B'), ...writes('A')],
+    }),
+  });
+  expect(finding?.calls[0]).toMatchObject({
+    text: "select * from vouchers where code = '…st'",
+    remark: 'returns …st, f, but would return …st, t after B',
+  });
+});
+
 it('shows the reads of a race without a pause, even if their results are unknown', () => {
   const texts = [
     'select paid from orders',

@@ -1,3 +1,5 @@
+import { abbreviateGenerated } from '../../../../platform/secrets/positions.ts';
+import { maskWhole } from '../../../../platform/secrets/secrets.ts';
 import { isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
@@ -151,9 +153,12 @@ export function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string>
     const after = resultIn(serial[`${other}${by}` as 'AB' | 'BA']);
     if (writes.length > 0 || result === null || after === null || after === result) continue;
     if (result !== resultIn(serial[by])) continue;
-    const [now = '', then = ''] = [result, after].map((text) => text.replace(/^1 (?:row|document): /, ''));
+    const [now = '', then = ''] = [result, after].map((text) =>
+      abbreviateGenerated(maskWhole(text.replace(/^1 (?:row|document): /, ''))),
+    );
     const at = firstDifference(now, then);
-    remarks.set(call, `returns ${excerpt(now, at)}, but would return ${excerpt(then, at)} after ${other}`);
+    const later = then === now ? 'another value' : excerpt(then, at);
+    remarks.set(call, `returns ${excerpt(now, at)}, but would return ${later} after ${other}`);
   }
   return remarks;
 }

@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { abbreviateGenerated } from '../../../../../platform/secrets/positions.ts';
 import { maskWhole } from '../../../../../platform/secrets/secrets.ts';
 import { shortenStatements } from '../../../../programs/databases/shared/short-statement.ts';
 import type { Call, FaultKind } from '../../lab/actor.ts';
@@ -39,7 +40,8 @@ export function selectReportedCalls(
   const remarkOn = (call: Call): string => {
     const { fault, wasBlocked, isError, result } = call;
     if (fault !== null) return FAULTS[fault];
-    if (isError) return `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`;
+    if (isError)
+      return `fails with ${abbreviateGenerated(maskWhole(result ?? '')).slice(0, MAX_ERROR_LENGTH)}`;
     if (outside.has(call)) return 'commits at once, outside the transaction that its request has open';
     return wasBlocked ? 'waits for a lock' : (remarks?.get(call) ?? '');
   };
@@ -110,10 +112,12 @@ function transactionsIn(calls: readonly Call[]): {
 
 /**
  * Shortens a statement of an ORM: it drops the table name before each column if there is no join, and
- * abbreviates UUIDs.
+ * abbreviates UUIDs and other generated values.
  */
 function compact(text: string): string {
-  const short = text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1');
+  const short = abbreviateGenerated(
+    text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1'),
+  );
   const qualifier = /\bjoin\b/i.test(text) ? /"\w+"\.(?="\w+"\."\w+")/g : /(?:"\w+"\.)+(?=")/g;
   return short.replace(qualifier, '');
 }
