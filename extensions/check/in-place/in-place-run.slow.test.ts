@@ -43,6 +43,10 @@ it("returns the exit and the output of a command that starts slowly, and removes
   expect(existsSync(output.split(' ')[0])).toBe(false);
 });
 
+it('tells task runners not to replay cached tests', async () => {
+  expect((await run('echo $TURBO_FORCE $NX_SKIP_NX_CACHE')).output).toBe('true true\n');
+});
+
 it('ends a command that is silent, stopped or refused', async () => {
   const ends = await Promise.all([
     run('sleep 60', { mayStartSlowly: false }),

@@ -14,6 +14,7 @@ import type { Host } from '../../../runner/host/host.ts';
 import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
 import { envFilesOf, partsOf, realStartOf, variablesOf } from './real-service.ts';
 import { commandLine, lastLines, lineByLine } from './command-output.ts';
+import { FRESH_TASKS } from './fresh-tasks.ts';
 import { expectCurrentBuild } from './stale-build.ts';
 import { variablesSetByTests } from './test-variables.ts';
 import type { Variables } from '../project/env-file.ts';
@@ -79,7 +80,7 @@ export async function recordTests(
       { directory, variables },
       async ({ sandbox, env, collector, envFiles, filesRead, empty }) => {
         const options = (own: object): RunOptions => ({
-          env: { ...inheritedEnv(), ...UNATTENDED, ...own, ...env },
+          env: { ...inheritedEnv(), ...UNATTENDED, ...FRESH_TASKS, ...own, ...env },
           timeoutMs: TIMEOUT_MS,
           onOutput,
           signal: interrupt.signal,

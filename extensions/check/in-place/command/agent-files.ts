@@ -4,6 +4,7 @@ import { posixQuote } from '../../../../reports/index.ts';
 import { bundleAgent } from '../../agent/bundle-agent.ts';
 import type { AgentSettings } from '../../agent/messages/messages.ts';
 import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../../agent/launch/native-programs.ts';
+import { FRESH_TASKS } from '../../record/fresh-tasks.ts';
 
 /** Runs its arguments as a child process, so that the agent redirects that program. */
 const RUN_PROGRAM = `const [file, ...args] = process.argv.slice(1);
@@ -42,6 +43,7 @@ export async function writeAgentFiles(
       PATH: [settings.shimFolder, ...path].join(delimiter),
       NODE_OPTIONS: `${preload} ${environment['NODE_OPTIONS'] ?? ''}`.trim(),
       npm_config_update_notifier: 'false',
+      ...FRESH_TASKS,
     },
   };
 }
