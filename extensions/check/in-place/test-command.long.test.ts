@@ -25,10 +25,12 @@ it.each([
   ['a server', FOREVER],
   ['an interval that polls', "setInterval(() => query('select value from counters'), 1000);"],
 ])('ends tests that have finished, but have left %s', async (_name, code) => {
-  const directory = shopProject(`${VISIT} ${code} await new Promise(() => {});`);
-  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({
+  // A process that lingers after a fault counts as stalled, so this one serves no request.
+  const directory = shopProject(VISIT, { 'last.cjs': `const { query } = require('./shop.cjs'); ${code}` });
+  expect(await servers.check(directory, 'node test.cjs && node last.cjs', '--single-pass')).toMatchObject({
     code: 0,
     complete: true,
+    testRun: { exit: null },
   });
 });
 
@@ -37,6 +39,8 @@ it('runs the next file of node:test after one that does not exit', async () => {
     `const { testShop, withShop } = require('./shop-test.cjs'), { describe, it, before } = require('node:test');
     describe('the shop', () => { before(() => {}); it.skip('is skipped'); it('works', async () => { ${code} }); });`;
   const directory = shopProject('', {
+    // It counts as stalled in the pass with faults. In the next pass, it is ended as finished.
+    'lockstep/check.yaml': 'accept: [unchecked stalls]\n',
     'a.cjs': file(VISIT + FOREVER),
     'b.cjs': file('await withShop(testShop);'),
   });
