@@ -98,3 +98,9 @@ it('abbreviates generated words, but no name, id, time or marker', () => {
     'oauth2_s3_v2_tokens 65a1b2c3d4e5f6a7b8c9d0e1 2026-01-02T03:04:05Z ((secret:A1B2C3D4E5F6G7H8I9))';
   expect(abbreviateGenerated(`SISMEMBER ${GENERATED} ${rest}`)).toBe(`SISMEMBER …st ${rest}`);
 });
+
+it('takes a key with few digits for generated, but not a long name', () => {
+  expect(abbreviateGenerated('kTbQx7RmWzaLPdYhNvcEsJuG customerShippingAddressLine')).toBe(
+    '…uG customerShippingAddressLine',
+  );
+});

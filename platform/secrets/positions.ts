@@ -49,6 +49,17 @@ const AUTHORIZATION = pattern(
 const COOKIES = pattern(String.raw`cookie${QUOTE}?[:,] ?\[? ?${QUOTE}?(?<value>[^\r\n"'\\]+)`);
 const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()…]+[)…])`);
 
+const MIN_MIXED_LENGTH = 20;
+/** The runs of one kind of character are shorter than this on average in a random text, and longer in a name. */
+const MAX_MEAN_RUN = 2.5;
+
+/** A key with few digits still changes its letter case all the time. */
+const seemsRandom = (value: string): boolean =>
+  looksRandom(value) ||
+  (value.length >= MIN_MIXED_LENGTH &&
+    /^[A-Za-z\d]+$/.test(value) &&
+    value.length < MAX_MEAN_RUN * (value.match(/[a-z]+|[A-Z]+|\d+/g) ?? []).length);
+
 const stars = (value: string): string => '*'.repeat(value.length);
 
 /** Changes the group `value`, which ends each match or precedes only a lookahead. */
@@ -69,12 +80,12 @@ function mapValues(
 export function hideCredentials(text: string, isPublic: (value: string) => boolean = () => false): string {
   if (!HINT.test(text)) return text;
   const isPrivate = (value: string): boolean =>
-    looksRandom(value) || (isPlausible(value) && !isPublic(value));
+    seemsRandom(value) || (isPlausible(value) && !isPublic(value));
   const hideNamed = (value: string, name = ''): string =>
     isCredentialName(name) && isPrivate(value) ? stars(value) : value;
   // A run cuts texts before they are masked, and too little may be left to look generated.
   const isGenerated = (value: string, isCut: boolean): boolean =>
-    looksRandom(value) || (isCut && isPlausible(value));
+    seemsRandom(value) || (isCut && isPlausible(value));
   let hidden = mapValues(text, AUTHORIZATION, (value) => (isPrivate(value) ? stars(value) : value));
   for (const at of NAMED) hidden = mapValues(hidden, at, (value, { name }) => hideNamed(value, name));
   for (const at of GENERATED)
@@ -82,7 +93,7 @@ export function hideCredentials(text: string, isPublic: (value: string) => boole
       isGenerated(value, isCut) ? hideNamed(value, name) : value,
     );
   hidden = mapValues(hidden, QUERY, (value) =>
-    looksRandom(value) && !ID.test(value) ? stars(value) : value,
+    seemsRandom(value) && !ID.test(value) ? stars(value) : value,
   );
   hidden = mapValues(hidden, COOKIES, (cookies) =>
     cookies.replace(/(?<==)[\w+/=.~%:-]+/g, (value, at: number) =>
@@ -116,6 +127,6 @@ export function credentialsIn(text: string, isPublic: (value: string) => boolean
  */
 export function abbreviateGenerated(text: string): string {
   return text.replace(/\(\(secret:[^()]+\)\)|[\w+-]{16,}/g, (word) =>
-    looksRandom(word) && !ID.test(word) && !WORDS.test(word) ? `…${word.slice(-2)}` : word,
+    seemsRandom(word) && !ID.test(word) && !WORDS.test(word) ? `…${word.slice(-2)}` : word,
   );
 }

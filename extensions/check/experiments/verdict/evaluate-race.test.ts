@@ -280,10 +280,10 @@ it('shows the read that would have returned something else in sequence, and not 
   ]);
 });
 
-it('shows no generated value of a statement or a row, although nothing names it a credential', () => {
+it('shows no generated value and no unchanged field, since either may be a credential', () => {
   const key = 'made4up7key1for3a9test';
   const read = (by: 'A' | 'B', spent: string) =>
-    call(by, `select * from vouchers where code = '${key}'`, { result: `${key}, ${spent}` });
+    call(by, `select * from vouchers where code = '${key}'`, { result: `ann, sunshine, ${key}${spent}` });
   const writes = (by: 'A' | 'B') => [
     call(by, 'update vouchers set spent = true'),
     call(by, 'insert into seats values (1)'),
@@ -297,7 +297,7 @@ it('shows no generated value of a statement or a row, although nothing names it 
   });
   expect(finding?.calls[0]).toMatchObject({
     text: "select * from vouchers where code = '…st'",
-    remark: 'returns …st, f, but would return …st, t after B',
+    remark: 'returns …, …tf, but would return …, …tt after B',
   });
 });
 

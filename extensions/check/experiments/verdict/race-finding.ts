@@ -153,12 +153,23 @@ export function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string>
     const after = resultIn(serial[`${other}${by}` as 'AB' | 'BA']);
     if (writes.length > 0 || result === null || after === null || after === result) continue;
     if (result !== resultIn(serial[by])) continue;
-    const [now = '', then = ''] = [result, after].map((text) =>
-      abbreviateGenerated(maskWhole(text.replace(/^1 (?:row|document): /, ''))),
+    const [now = '', then = ''] = withoutEqualFields(result, after).map((text) =>
+      abbreviateGenerated(maskWhole(text)),
     );
     const at = firstDifference(now, then);
     const later = then === now ? 'another value' : excerpt(then, at);
     remarks.set(call, `returns ${excerpt(now, at)}, but would return ${later} after ${other}`);
   }
   return remarks;
+}
+
+/** Leaves out the fields in which two results agree. They explain nothing, and one may be a password. */
+function withoutEqualFields(...results: readonly [string, string]): readonly string[] {
+  const rows = results.map((text) => text.replace(/^1 (?:row|document): /, '').split(', '));
+  return rows.map((fields, side) =>
+    fields
+      .map((field, at) => (field === rows[1 - side]?.[at] ? '…' : field))
+      .join(', ')
+      .replace(/…(?:, …)+/g, '…'),
+  );
 }
