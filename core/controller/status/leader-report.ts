@@ -39,7 +39,8 @@ export function roundOf(settings: HeartbeatSettings): Micros {
  */
 function maxAgeOf(settings: HeartbeatSettings, delay: Micros): Micros {
   const waits = 2 * settings.interval;
-  const safe = Math.max(CONVERGENCE, settings.baseTimeout) - waits - 2 * delay;
+  const timeout = settings.baseTimeout + (settings.dynamicAdjustment ? Math.floor(1.5 * delay) : 0);
+  const safe = Math.max(CONVERGENCE, timeout) - waits - 2 * delay;
   return Math.max(roundOf(settings), delay > PROMPT_DELAY ? Math.min(waits + 3 * delay, safe) : 0);
 }
 

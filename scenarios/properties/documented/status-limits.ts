@@ -84,9 +84,9 @@ export function statusLimitsOf(deployment: Deployment): StatusLimits {
   const shortestRound = Math.floor((2 * (deployment.interval + PROMPT_DELAY)) / fastest);
   // The average approaches the delay from below.
   const leastDelay = 0.95 * latency[0];
+  const leastTimeout = deployment.baseTimeout + (dynamicAdjustment ? 1.5 * leastDelay : 0);
   // If a follower trusted an older "offline", the loss of its leader could make it list a member's return too late.
-  const safeAge =
-    Math.max(DOCUMENTED_LIMIT, deployment.baseTimeout) - 2 * deployment.interval - 2.1 * transit;
+  const safeAge = Math.max(DOCUMENTED_LIMIT, leastTimeout) - 2 * deployment.interval - 2.1 * transit;
   const slowAge = leastDelay > PROMPT_DELAY ? Math.min(2 * deployment.interval + 3 * leastDelay, safeAge) : 0;
   return {
     change,

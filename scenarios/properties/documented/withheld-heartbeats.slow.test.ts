@@ -34,10 +34,17 @@ testExcuse(NO_RELAY, {
   withBug: () => run(FAR, 'own-view-overrules-leaders-offline'),
 });
 
-it.each(['380ms..400ms', '430ms..470ms'])(
-  "the leader's view reaches a follower over a latency of %s",
-  async (latency) => {
-    const steady = FAR.replace(/network: .*/, `network: { latency: ${latency} }`);
+it.each([
+  ['380ms..400ms', '2s'],
+  ['430ms..470ms', '2s'],
+  ['850ms..900ms', '4s'],
+])(
+  "the leader's view reaches a follower over a latency of %s, with a base timeout of %s",
+  async (latency, timeout) => {
+    const steady = FAR.replace(/network: .*/, `network: { latency: ${latency} }`).replace(
+      'nodes: 3',
+      `nodes: 3, config: { controller: { heartbeat: { base_timeout: ${timeout} } } }`,
+    );
     const { properties } = await run(steady);
     const property = properties.find(({ id }) => id === 'converges-in-3s');
     expect(property?.excused ?? []).toEqual([]);
