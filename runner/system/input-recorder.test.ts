@@ -2,6 +2,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { maskInput } from '../../platform/secrets/secrets.ts';
 import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { differingInput } from '../backend/external-inputs.ts';
 import { InputRecorder } from './input-recorder.ts';
@@ -192,4 +193,13 @@ it.each<[string, (files: typeof fs, path: string) => unknown]>([
   files.readFileSync(join(directory, 'sub/other'));
 
   expect(Object.keys(recorder.all)).toEqual(['the file sub/other']);
+});
+
+it('knows the secrets of a file that the system reads, which its requests may then hold', () => {
+  const apiKey = 'x9Acme4k7Qz2Lm8Rt5Wb';
+  const directory = temporaryProject({ 'partner.json': { apiKey } });
+  const files = new InputRecorder(directory, () => true).moduleFor('node:fs', { ...fs }) as typeof fs;
+  expect(maskInput(apiKey)).toBe(apiKey);
+  files.readFileSync(join(directory, 'partner.json'));
+  expect(maskInput(apiKey)).toMatch(/^\(\(secret:API_KEY@.*partner\.json\)\)$/);
 });
