@@ -17,7 +17,10 @@ chaos:
   kinds: { isolate: 2, partition: 2, cut: 4, flap: 1, clog: 2, slow: 2, lossy: 1, crash: 3, pause: 2, diskSlow: 1, transfer: 1 }`;
 
 const forAll = (check: (deployment: DrawnDeployment) => void) =>
-  fc.assert(fc.property(deployments, check), { seed: 1, numRuns: 300, endOnFailure: true });
+  fc.assert(
+    fc.property(deployments, (deployment) => void check(deployment)),
+    { seed: 1, numRuns: 300, endOnFailure: true },
+  );
 
 it('the correct controller passes long crashes in every deployment', () =>
   forAll((deployment) => expect(checkDeployment(runWithCrashes(deployment, 2)).violation).toBeNull()));
