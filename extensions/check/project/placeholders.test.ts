@@ -11,8 +11,10 @@ it('tells templates from private env files', () => {
     '.env.local.dist',
     '.env.default',
     'sample.env',
+    'dotenv.example',
+    'config/local.example.json',
   ];
-  const others = ['.env', '.env.test', 'example/.env', 'dotenv.example', 'example.env.local'];
+  const others = ['.env', '.env.test', 'example/.env', 'config/local.json', 'example.env.local'];
   expect([...templates, ...others].filter(isExampleFile)).toEqual(templates);
 });
 
