@@ -106,8 +106,9 @@ try {
   writeIn('ring.test.ts', pageBlock('ring.test.ts'));
   writeIn('ring-seeds.ts', RING_SEEDS);
   writeIn('member.ts', MEMBER);
-  for (const file of ['leader-online.ts', 'leader-online.test.ts'])
-    writeIn(file, pageBlock(file, 'docs/cluster/controllers.md'));
+  writeIn('leader-online.ts', pageBlock('leader-online.ts', 'docs/cluster/controllers.md'));
+  const keptGate = 'dev/released/63c6cb2c/project/manual/controllers/leader-online.test.ts';
+  writeIn('leader-online.test.ts', readFileSync(keptGate, 'utf8'));
   const compilerOptions = {
     strict: true,
     skipLibCheck: false,

@@ -56,7 +56,7 @@ describe('the README and the manual', () => {
   it('have examples that compile in their intended folders', () => {
     const files = [
       ...['ring.ts', 'unique-tickets.ts', 'lockstep/tickets.ts', 'lockstep/tickets.test.ts'],
-      ...['leader-online.ts', 'leader-online.test.ts', 'ring.test.ts'],
+      ...['leader-online.ts', 'knows-leader.ts', 'prod.test.ts', 'ring.test.ts'],
     ];
     const recipe = readFileSync(join(ROOT, 'scenarios/properties/README.md'), 'utf8');
     const texts = new Map([
