@@ -68,7 +68,10 @@ describe('init', () => {
     writeFileSync(pathOf(lock), '');
     writeFileSync(pathOf('package.json'), JSON.stringify({ packageManager }));
     await run('init');
-    expect(readFileSync(pathOf(WORKFLOW), 'utf8').match(/(?<=- run: ).*/g)).toEqual(commands);
+    expect(readFileSync(pathOf(WORKFLOW), 'utf8').match(/(?<=- run: ).*/g)).toEqual([
+      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
+      ...commands,
+    ]);
     expect(sandbox.stdout).toContain(commands.at(-1));
   });
 

@@ -1,5 +1,4 @@
 import { onTestFinished, vi } from 'vitest';
-import type { Greeting } from '../../admission/greeting.ts';
 import { issueCertificate } from '../../certificates/issue-certificate.ts';
 import type { Authority } from '../../certificates/issue-certificate.ts';
 import { availablePorts } from '../../cluster/available-ports.ts';
