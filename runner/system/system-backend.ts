@@ -195,13 +195,15 @@ export function openSystem(
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
       const input = inputOf(seed, quick);
+      // The wording of a property can depend on what a seed has drawn, and a replay knows only that.
+      const own = new Map(form.propertiesIn(input).map((info) => [info.id, info]));
       const recipe: RunRecipe = {
         scenario: name,
         ...substituteOf(named),
         input,
         obligations: obligations.ofRun(input),
         selected,
-        properties,
+        properties: properties.map((info) => own.get(info.id) ?? info),
         isHandWritten,
         ...defect,
         ...(changes.measuresToEnd && { measuresToEnd: true }),
