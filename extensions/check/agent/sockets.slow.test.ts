@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
+import { REAL_MACHINE } from '../../programs/view/view.ts';
 import { readRefusedServers } from '../in-place/command/refused-servers.ts';
 import { AgentProcess, COPY_ID, REQUEST_ID } from '../in-place/testing/agent-process.ts';
 import type { Tools } from '../in-place/testing/agent-tools.ts';
@@ -246,7 +247,7 @@ describe('a process on a disposable machine', () => {
     const server = await echoServer();
     expect(await confined.run(open, server.port, GET)).toContain('Lockstep blocks');
     expect(server.count(GET)).toBe(0);
-    expect(readRefusedServers(confined.settings)).toEqual([`127.0.0.1:${server.port}`]);
+    expect(await readRefusedServers(confined.settings, REAL_MACHINE)).toEqual([`127.0.0.1:${server.port}`]);
   });
 
   it('has its mail discarded', async () => {
