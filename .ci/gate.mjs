@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { GATE, LONG } from './jobs.mjs';
-import { runQueue } from './queue.mjs';
+import { distinctTasks, runQueue } from './queue.mjs';
 
 /** @import { Job, JobTask } from './jobs.mjs' */
 /** @import { Result } from './queue.mjs' */
@@ -76,9 +76,7 @@ function tasksOf(jobs, install) {
     const installed = job.debian === undefined ? [npm.name] : [npm.name, apt.name];
     return job.tasks().map((task) => ({ ...task, after: [...installed, ...(task.after ?? [])] }));
   });
-  // Several jobs can share a task, which must run only once.
-  const distinct = new Map(tasks.map((task) => [task.name, task]));
-  return [...(install ? [npm] : []), ...(install && debian.size > 0 ? [apt] : []), ...distinct.values()];
+  return [...(install ? [npm] : []), ...(install && debian.size > 0 ? [apt] : []), ...distinctTasks(tasks)];
 }
 
 /**

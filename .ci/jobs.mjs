@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { shardOf } from './shard.mjs';
 
 /**
@@ -22,6 +22,122 @@ import { shardOf } from './shard.mjs';
 
 /** The oldest supported release of Node. Its runs must equal those of the Node that runs the jobs. */
 const OLDEST_NODE = '26.0.0';
+
+/** The time limit of each task of the job `fresh`. */
+const FRESH_SECONDS = 1200;
+
+/**
+ * How many seconds each task takes on two cores, beside other tasks. The queue orders the tasks by these times.
+ *
+ * @type {Readonly<Record<string, number>>}
+ */
+const SECONDS = {
+  types: 28,
+  lint: 93,
+  format: 4,
+  test: 276,
+  'slow tests simulation': 291,
+  'slow tests commands': 1278,
+  'slow tests programs': 975,
+  package: 134,
+  determinism: 191,
+  'campaigns 1/2': 197,
+  'campaigns 2/2': 176,
+  'fresh chaos': FRESH_SECONDS,
+  'fresh swarm': FRESH_SECONDS,
+  'fresh scenarios': FRESH_SECONDS,
+  'known bugs': 100,
+  'bugs by seeds': 600,
+  centre: 150,
+  'correct changes': 600,
+  outputs: 600,
+  'kept-cluster': 600,
+  'kept-examples': 600,
+  'versions 1/2': 150,
+  'versions 2/2': 150,
+  'build the last release': 30,
+  'last release 1/2': 400,
+  'last release 2/2': 400,
+  'mixed cluster': 600,
+  'install libraries': 120,
+  'libraries databases 1/4': 800,
+  'libraries databases 2/4': 800,
+  'libraries databases 3/4': 800,
+  'libraries databases 4/4': 800,
+  'libraries others 1/2': 800,
+  'libraries others 2/2': 800,
+  'libraries-servers': 200,
+  'live controllers': 900,
+  'live members': 900,
+  'operated controllers': 700,
+  'operated members': 700,
+  'live bugs': 600,
+  'application vendure': 200,
+  'application next': 200,
+  'application node-red': 200,
+  'application verdaccio': 200,
+  pack: 30,
+  'sources without a bundle': 20,
+  'tarball with npm-11': 60,
+  'git with npm-11': 60,
+  'tarball with npm-12': 60,
+  'git with npm-12': 60,
+  'tarball with pnpm': 60,
+  'git with pnpm': 60,
+  'tarball with yarn': 60,
+  'git with yarn': 60,
+  'package on Node 26.0.0': 150,
+  'peer versions': 140,
+  'long tests manual': 600,
+  'install Go for installed': 1,
+  'long tests installed': 600,
+  'long tests table': 600,
+  'long tests found': 600,
+  'install Go for benchmarks': 1,
+  'long tests benchmarks': 600,
+  'long tests search': 600,
+  'long tests scenarios': 600,
+  'long tests quiet-or-broken': 600,
+  'long tests remedies': 600,
+  'long tests check': 600,
+  'long tests in-place': 600,
+  'long tests since': 600,
+  'install MySQL': 60,
+  'tests on MySQL': 120,
+  'long tests live': 600,
+  'long tests clusters': 600,
+  'long tests procedures': 600,
+  'long tests deployment': 600,
+  'servers 1/2': 300,
+  'servers 2/2': 300,
+  'long tests balancer': 600,
+  'install MongoDB for mongodb': 60,
+  'long tests mongodb': 600,
+  'mongodb alone': 600,
+  'mongodb members': 600,
+  'install MongoDB for failover': 60,
+  failover: 600,
+  'install Go for go': 1,
+  'long tests go': 600,
+  'install Go for go-servers': 1,
+  'long tests go-servers': 600,
+  'install Go for consensus': 1,
+  'long tests consensus': 600,
+  'install Go for go-tests': 1,
+  'long tests go-tests': 600,
+  'install Go for oracle': 1,
+  'long tests oracle': 600,
+  'file systems': 600,
+  'differential mariadb': 600,
+  'differential postgres': 600,
+  'differential redis': 600,
+  'first screen cluster': 600,
+  'first screen systems': 600,
+  reports: 900,
+  'long tests 1/2': 600,
+  'long tests 2/2': 600,
+  'C libraries': 10,
+};
 
 /** The scenarios that get more seeds than the others: they vary most, or need them to exercise their properties. */
 const MIN_SEEDS = new Map([
@@ -141,26 +257,25 @@ const LONG_TESTS = {
  * @type {readonly Job[]}
  */
 export const GATE = [
-  single('types', 'the type checker, on all code but the tests', 'npm run types', 30),
-  single('lint', 'the lint rules, on source and tests', 'npm run lint', 40),
-  single('format', 'the formatting of code and documents', 'npm run format:check', 2),
+  single('types', 'the type checker, on all code but the tests', 'npm run types'),
+  single('lint', 'the lint rules, on source and tests', 'npm run lint'),
+  single('format', 'the formatting of code and documents', 'npm run format:check'),
   {
     name: 'test',
     covers: 'the quick test files, as an ordinary user whose temporary folder is behind a link',
-    tasks: () => [vitest('test', '.ci/as-user npm test --', 170)],
+    tasks: () => [vitest('test', '.ci/as-user npm test --')],
   },
   {
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
     debian: SERVERS,
-    tasks: () => [slowTests('simulation', 270), slowTests('commands', 500), slowTests(undefined, 450)],
+    tasks: () => [slowTests('simulation'), slowTests('commands'), slowTests(undefined)],
   },
-  single('package', 'the tarball, installed and used in an empty project', 'node .ci/package.mjs', 150),
+  single('package', 'the tarball, installed and used in an empty project', 'node .ci/package.mjs'),
   single(
     'determinism',
     `one seed, one run: twice, after other seeds, in threads, and with Node ${OLDEST_NODE}`,
     `node .ci/determinism.mjs ${OLDEST_NODE}`,
-    105,
   ),
   {
     name: 'campaigns',
@@ -185,7 +300,7 @@ export const LONG = [
     name: 'known-bugs',
     inputs: CLUSTER,
     covers: 'the stored scenario of each known bug fails with the bug, and passes without it',
-    tasks: () => [{ ...longTestTask('known bugs', longTestFiles('known-bugs')), seconds: 100 }],
+    tasks: () => [longTestTask('known bugs', longTestFiles('known-bugs'))],
   },
   {
     name: 'bugs-by-seeds',
@@ -199,7 +314,6 @@ export const LONG = [
       'centre',
       "a copy without extensions/: the types, the README's hash and the quick tests",
       'node .ci/centre.mjs',
-      150,
     ),
     inputs: CLUSTER,
   },
@@ -230,7 +344,7 @@ export const LONG = [
     covers: `each example finds its bug, with the same hash with Node ${OLDEST_NODE}`,
     debian: DATABASES,
     tasks: () =>
-      shards(2, (shard) => task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${OLDEST_NODE}`, 150)),
+      shards(2, (shard) => task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${OLDEST_NODE}`)),
   },
   {
     name: 'last-release',
@@ -238,9 +352,9 @@ export const LONG = [
       "what the last release fails among the examples and the found bugs does not pass, and its controller joins a cluster; needs git's history",
     debian: [...DATABASES, 'haproxy'],
     tasks: () => [
-      task('build the last release', 'node .ci/last-release.mjs build', 30),
+      task('build the last release', 'node .ci/last-release.mjs build'),
       ...shards(2, (shard) => ({
-        ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`, 400),
+        ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`),
         after: ['build the last release'],
       })),
       {
@@ -257,7 +371,6 @@ export const LONG = [
       'libraries-servers',
       "the database tests with conda-forge's newer servers; needs micromamba",
       'node .ci/conda-servers.mjs',
-      200,
     ),
     inputs: PROGRAMS,
     debian: DATABASES,
@@ -272,7 +385,6 @@ export const LONG = [
         task(
           `live ${system}`,
           `npm run -s sim -- --system extensions/live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 250)}`,
-          900,
         ),
       ),
   },
@@ -286,7 +398,6 @@ export const LONG = [
         task(
           `operated ${system}`,
           `npm run -s sim -- --system extensions/live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 200)}`,
-          700,
         ),
       ),
   },
@@ -303,7 +414,7 @@ export const LONG = [
     debian: DATABASES,
     tasks: () =>
       ['vendure', 'next', 'node-red', 'verdaccio'].map((name) =>
-        task(`application ${name}`, `node .ci/applications.mjs ${name}`, 200),
+        task(`application ${name}`, `node .ci/applications.mjs ${name}`),
       ),
   },
   {
@@ -365,8 +476,8 @@ export const LONG = [
     covers: 'standbys, PgBouncer, Sentinel and HAProxy: 50 seeds each, the same in two processes',
     debian: SERVERS,
     tasks: () => [
-      task('servers 1/2', 'node .ci/servers.mjs 1..50 standby pgbouncer', 300),
-      task('servers 2/2', 'node .ci/servers.mjs 1..50 sentinel haproxy', 300),
+      task('servers 1/2', 'node .ci/servers.mjs 1..50 standby pgbouncer'),
+      task('servers 2/2', 'node .ci/servers.mjs 1..50 sentinel haproxy'),
       longTestTask('long tests balancer', longTestFiles('balancer')),
     ],
   },
@@ -379,8 +490,8 @@ export const LONG = [
       // The tests install the driver that the systems use.
       const tests = longTestTask('long tests mongodb', longTestFiles('mongodb'));
       const runs = [
-        task('mongodb alone', 'node .ci/servers.mjs 1..50 mongodb', 600),
-        task('mongodb members', 'node .ci/servers.mjs 1..10 mongodb-members', 600),
+        task('mongodb alone', 'node .ci/servers.mjs 1..50 mongodb'),
+        task('mongodb members', 'node .ci/servers.mjs 1..10 mongodb-members'),
       ];
       return withMongodb('mongodb', tests, runs);
     },
@@ -430,7 +541,9 @@ export const LONG = [
     covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',
     debian: ALL_DATABASES,
     tasks: () =>
-      longTestFiles('differential').map((file) => longTestTask(`differential ${file.split('/')[2]}`, [file])),
+      longTestFiles('differential').map((file) =>
+        longTestTask(`differential ${basename(dirname(file))}`, [file]),
+      ),
   },
   {
     name: 'first-screen',
@@ -446,7 +559,7 @@ export const LONG = [
     name: 'reports',
     covers: "the report of each known bug's stored scenario is written, and has the right cross",
     inputs: [...CLUSTER, 'dev/report-scores', 'dev/known-bugs/scenarios'],
-    tasks: () => [task('reports', 'npm run score-reports', 900)],
+    tasks: () => [task('reports', 'npm run score-reports')],
   },
   {
     name: 'compatibility-rest',
@@ -455,7 +568,7 @@ export const LONG = [
     debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],
     tasks: () => [
       ...shards(2, (shard) => longTestTask(`long tests ${shard}`, shardOf(longTestFiles(undefined), shard))),
-      vitest('C libraries', 'npx vitest run --project slow extensions/programs/databases/shared/clock/', 10),
+      vitest('C libraries', 'npx vitest run --project slow extensions/programs/databases/shared/clock/'),
     ],
   },
 ];
@@ -463,10 +576,11 @@ export const LONG = [
 /**
  * @param {string} name
  * @param {string} command
- * @param {number} seconds
  * @returns {JobTask}
  */
-function task(name, command, seconds) {
+function task(name, command) {
+  const seconds = SECONDS[name];
+  if (seconds === undefined) throw new Error(`SECONDS in .ci/jobs.mjs lacks the task ${name}`);
   return { name, command, seconds };
 }
 
@@ -476,11 +590,10 @@ function task(name, command, seconds) {
  * @param {string} name
  * @param {string} covers
  * @param {string} command
- * @param {number} seconds
  * @returns {Job}
  */
-function single(name, covers, command, seconds) {
-  return { name, covers, tasks: () => [task(name, command, seconds)] };
+function single(name, covers, command) {
+  return { name, covers, tasks: () => [task(name, command)] };
 }
 
 /**
@@ -494,13 +607,12 @@ function shards(count, taskOf) {
 /**
  * @param {string} name
  * @param {string} command one that takes vitest's options
- * @param {number} seconds
  * @returns {JobTask}
  */
-function vitest(name, command, seconds) {
+function vitest(name, command) {
   const report = `build/ci/${name.replace(/\W+/g, '-')}.json`;
   const options = `--maxWorkers=1 --reporter=dot --reporter=json --outputFile.json=${report}`;
-  return { name, command: `${command} ${options}`, seconds, report };
+  return { ...task(name, `${command} ${options}`), report };
 }
 
 /**
@@ -531,7 +643,6 @@ function goTests(group, covers, inputs = EVERY_PART) {
       const install = task(
         `install Go for ${group}`,
         `go version | grep -F ' go1.27' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.27`,
-        900,
       );
       const tests = longTestTask(`long tests ${group}`, longTestFiles(group));
       const command = `PATH="$PWD/${prefix}/bin:$PATH" ${tests.command}`;
@@ -542,31 +653,30 @@ function goTests(group, covers, inputs = EVERY_PART) {
 
 /**
  * @param {keyof typeof SLOW_TESTS | undefined} group undefined: the files in no group
- * @param {number} seconds
  */
-function slowTests(group, seconds) {
+function slowTests(group) {
   const files = testFiles('*.slow.test.ts', SLOW_TESTS, group);
-  return vitest(`slow tests ${group ?? 'programs'}`, `npm run -s test:slow -- ${files.join(' ')}`, seconds);
+  return vitest(`slow tests ${group ?? 'programs'}`, `npm run -s test:slow -- ${files.join(' ')}`);
 }
 
 /** Returns the tasks of the job `installation`, which share one tarball. */
 function installationTasks() {
   const { name, version } = JSON.parse(readFileSync('package.json', 'utf8'));
-  const pack = task('pack', 'npm pack --silent --pack-destination build/ci', 30);
+  const pack = task('pack', 'npm pack --silent --pack-destination build/ci');
   const tasks = [
     ...['npm-11', 'npm-12', 'pnpm', 'yarn'].flatMap((manager) =>
       ['tarball', 'git'].map((way) =>
-        task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`, 60),
+        task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`),
       ),
     ),
-    task(`package on Node ${OLDEST_NODE}`, `node .ci/package.mjs ${OLDEST_NODE}`, 150),
-    task('peer versions', 'node .ci/peer-versions.mjs', 140),
+    task(`package on Node ${OLDEST_NODE}`, `node .ci/package.mjs ${OLDEST_NODE}`),
+    task('peer versions', 'node .ci/peer-versions.mjs'),
     longTestTask('long tests manual', longTestFiles('manual')),
     ...goTests('installed', '').tasks(),
   ];
   return [
     pack,
-    task('sources without a bundle', 'node .ci/sources.mjs', 20),
+    task('sources without a bundle', 'node .ci/sources.mjs'),
     ...tasks.map((each) => ({
       ...each,
       command: `export TARBALL="$PWD/build/ci/${name}-${version}.tgz"; ${each.command}`,
@@ -580,11 +690,10 @@ function mysqlTasks() {
   const install = task(
     'install MySQL',
     `micromamba create -y -q -p "${prefix}" -c conda-forge mysql-server=9`,
-    900,
   );
   const files = 'extensions/check/in-place/databases/mariadb/ extensions/check/in-place/mariadb.';
   const command = `MYSQLD="${prefix}/bin/mysqld" npx vitest run --project slow --project long ${files}`;
-  return [install, { ...vitest('tests on MySQL', command, 120), after: [install.name] }];
+  return [install, { ...vitest('tests on MySQL', command), after: [install.name] }];
 }
 
 /**
@@ -594,7 +703,7 @@ function mysqlTasks() {
 function longTestTask(name, files) {
   // Without file arguments, vitest would run every long test.
   if (files.length === 0) throw new Error(`${name}: no files`);
-  return vitest(name, `npx vitest run --project long ${files.join(' ')}`, 600);
+  return vitest(name, `npx vitest run --project long ${files.join(' ')}`);
 }
 
 /**
@@ -609,7 +718,6 @@ function withMongodb(job, first, others) {
   const install = task(
     `install MongoDB for ${job}`,
     `micromamba create -y -q -p "${prefix}" -c conda-forge mongodb=8.0`,
-    900,
   );
   const withServer = (/** @type {JobTask} */ each, /** @type {JobTask} */ before) => ({
     ...each,
@@ -649,10 +757,9 @@ function libraries(name, which, kind, parts) {
   const install = task(
     'install libraries',
     'node extensions/programs/compatibility/install.mjs build/ci/libraries',
-    2000,
   );
   const tasks = parts.map((shard) => ({
-    ...task(`libraries ${kind} ${shard}`, `node .ci/libraries.mjs ${kind} ${shard} ${OLDEST_NODE}`, 800),
+    ...task(`libraries ${kind} ${shard}`, `node .ci/libraries.mjs ${kind} ${shard} ${OLDEST_NODE}`),
     after: [install.name],
   }));
   return {
@@ -667,21 +774,12 @@ function libraries(name, which, kind, parts) {
 /** Returns the tasks of the job `fresh`. Each campaign runs as many seeds as its time allows. */
 function freshTasks() {
   const others = scenarios().filter((name) => name !== 'chaos' && name !== 'swarm');
-  const timed = (
-    /** @type {string} */ name,
-    /** @type {readonly string[]} */ names,
-    /** @type {number} */ seconds,
-  ) => {
-    const each = names.map(
-      (scenario) => `${scenario}:${range(firstFreshSeed(), 100_000)}:${Math.floor(seconds / names.length)}`,
-    );
-    return task(name, `node .ci/campaigns.mjs ${each.join(' ')}`, seconds);
+  const timed = (/** @type {string} */ name, /** @type {readonly string[]} */ names) => {
+    const seconds = Math.floor(FRESH_SECONDS / names.length);
+    const each = names.map((scenario) => `${scenario}:${range(firstFreshSeed(), 100_000)}:${seconds}`);
+    return task(name, `node .ci/campaigns.mjs ${each.join(' ')}`);
   };
-  return [
-    timed('fresh chaos', ['chaos'], 1200),
-    timed('fresh swarm', ['swarm'], 1200),
-    timed('fresh scenarios', others, 1200),
-  ];
+  return [timed('fresh chaos', ['chaos']), timed('fresh swarm', ['swarm']), timed('fresh scenarios', others)];
 }
 
 /**
@@ -693,7 +791,7 @@ function gateCampaigns() {
     name.startsWith('stress') ? 1 : (MIN_SEEDS.get(name) ?? 4);
   const all = scenarios().map((name) => `${name}:${range(1, countOf(name))}`);
   return shards(2, (shard) =>
-    task(`campaigns ${shard}`, `node .ci/campaigns.mjs ${shardOf(all, shard).join(' ')}`, 110),
+    task(`campaigns ${shard}`, `node .ci/campaigns.mjs ${shardOf(all, shard).join(' ')}`),
   );
 }
 

@@ -22,7 +22,23 @@ import { join } from 'node:path';
  */
 
 /**
- * Runs a limited number of tasks at a time, longest first. A failure stops only the tasks that depend on it.
+ * Returns each task once, because several jobs can share one. Throws if two tasks have one name but different commands.
+ *
+ * @template {Task} T
+ * @param {readonly T[]} tasks
+ */
+export function distinctTasks(tasks) {
+  /** @type {Map<string, T>} */
+  const byName = new Map();
+  for (const task of tasks)
+    if (byName.getOrInsert(task.name, task).command !== task.command)
+      throw new Error(`two different tasks have the name ${task.name}`);
+  return [...byName.values()];
+}
+
+/**
+ * Runs a limited number of tasks at a time, first those that take longest together with their longest chain of
+ * dependants. A failure stops only the tasks that depend on it.
  *
  * @param {readonly Task[]} tasks
  * @param {object} options
@@ -35,7 +51,10 @@ import { join } from 'node:path';
 export async function runQueue(tasks, { concurrency, logs, signal, onFinish }) {
   mkdirSync(logs, { recursive: true });
   const names = new Set(tasks.map(({ name }) => name));
-  const waiting = tasks.toSorted((a, b) => b.seconds - a.seconds);
+  /** @type {(task: Task) => number} */
+  const chainOf = ({ name, seconds }) =>
+    seconds + Math.max(0, ...tasks.filter(({ after }) => after?.includes(name)).map(chainOf));
+  const waiting = tasks.toSorted((a, b) => chainOf(b) - chainOf(a));
   /** @type {Map<string, Result>} */
   const results = new Map();
   /** @type {Set<Promise<void>>} */

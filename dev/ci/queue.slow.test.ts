@@ -67,6 +67,20 @@ test('starts the longest tasks first, and runs one more task than there are core
   expect(Math.max(...read('counts').split('\n').map(Number))).toBe(CONCURRENCY);
 });
 
+test('starts a short task first if a long one waits for it', async () => {
+  const command = (name: string): string =>
+    `echo ${name} >>started; until (($(wc -l <started) >= ${CONCURRENCY})); do sleep 0.02; done`;
+  const others = Array.from({ length: CONCURRENCY }, (_, index) => `other${index}`);
+  define([
+    ...others.map((name) => ({ name, seconds: 5, command: command(name) })),
+    { name: 'short', command: command('short') },
+    { name: 'middle', command: 'true', after: ['short'] },
+    { name: 'long', command: 'true', after: ['middle'], seconds: 9 },
+  ]);
+  expect((await gate(...others, 'short', 'middle', 'long')).status).toBe(0);
+  expect(read('started').split('\n').slice(0, CONCURRENCY)).toContain('short');
+});
+
 test('continues after a failed task, skips its dependants, and prints its output last', async () => {
   define([
     { name: 'bad', command: 'echo out-$((1 + 1)); echo err-$((1 + 2)) >&2; exit 7', seconds: 9 },
