@@ -92,7 +92,7 @@ export class Connection {
   constructor(path: string, flags: number, errorFor: ErrorFor) {
     this.sqlite = sqlite();
     this.errorFor = errorFor;
-    this.store = this.sqlite.files.storeAt(path);
+    this.store = program().files.storeAt(path);
     const { library } = this.sqlite;
     const { calls } = library;
     const [status, handle] = library.withResult((result) =>

@@ -1,7 +1,6 @@
 import { posix } from 'node:path';
 import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
-import type { FileStore } from '../../os/disk/file-store.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
 import { LOCK, sharedStateOf } from './file-locks.ts';
 import type { SharedFileState, LockHolder } from './file-locks.ts';
@@ -192,7 +191,7 @@ export class FileSystem {
         return OK;
       },
       fullPath: (_vfs: number, name: number, size: number, into: number) => {
-        const path = Buffer.from(`${posix.resolve('/', library.text(name) ?? '')}\0`);
+        const path = Buffer.from(`${program().files.absolutePath(library.text(name) ?? '')}\0`);
         if (path.length > size) return CANNOT_OPEN;
         library.bytes.set(path, into);
         return OK;
@@ -279,11 +278,6 @@ export class FileSystem {
         return OK;
       },
     };
-  }
-
-  /** Returns the disk that holds the database at `path`. */
-  storeAt(path: string): FileStore {
-    return this.files.storeAt(path);
   }
 
   /** Whether a database is in WAL mode, and the program has not set `pragma synchronous`. */

@@ -33,7 +33,6 @@ export function startChild(start: ChildStart): RunningProgram {
   const { kernel, files, childProcesses } = parent;
   const own = files.fork();
   files.disk.timeline ??= new Timeline();
-  own.directory = files.directory;
   const ended = (ending: ExitStatus): void => notify(parent, () => start.onExit(ending));
   const started = new RunningProgram(
     kernel.createChildKernel(kernel.random.int(1, 2 ** 52)),

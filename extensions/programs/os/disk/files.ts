@@ -78,9 +78,11 @@ export class Files {
     this.isTraced = isTraced;
   }
 
-  /** A new instance for the same disks, with no open files. */
+  /** A new instance for the same disks and working directory, with no open files. */
   fork(options: { readonly isTraced?: boolean } = {}): Files {
-    return new Files(this.disk, this.mounts, options);
+    const forked = new Files(this.disk, this.mounts, options);
+    forked.directory = this.directory;
+    return forked;
   }
 
   /** The disk of a descriptor, or of a path by its mount point. */
