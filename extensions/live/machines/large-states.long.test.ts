@@ -154,7 +154,7 @@ it('a data directory and a cluster both reject a switch between a plain and a st
   await expect(local.startStreaming('b', listMachine())).rejects.toThrow(
     'holds the state of a plain machine',
   );
-  expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('"version":3');
+  expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('"version":4');
 });
 
 it('a streaming machine refuses a command that is not plain data', async () => {
