@@ -181,7 +181,11 @@ async function searched(
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     const leftOut = describeLeftOut(dispatcher, accepted, acceptFileOf(loaded.path));
+    const exitCode = recording?.exitCode ?? 0;
     const omissions = [
+      ...(exitCode === 0
+        ? []
+        : [`what the recorded tests may have left out, because they have failed (exit code ${exitCode})`]),
       ...dispatcher.omissions,
       ...dispatcher.failures.omissions(accepted.accept, acceptFileOf(loaded.path)),
       ...leftOut.omissions,

@@ -117,7 +117,11 @@ async function runPasses(
     ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
     ...describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile).omissions,
   ];
-  // Tests that fail without a server may have left out any route.
+  // Only tests that succeed show that they have lacked nothing in the view, and have called all their routes.
+  const failed =
+    passes.hasSucceeded || cutShort !== undefined || isStopped()
+      ? []
+      : [`what the tests may have left out, because they have failed in every run: see ${logFile}`];
   const lacking = passes.obstacles.map((text) => `what the tests may have left out, because ${text}`);
   return {
     system: '',
@@ -137,13 +141,10 @@ async function runPasses(
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
-    omissions: [
-      ...unproven,
-      ...(passes.hasSucceeded ? [] : lacking),
-      ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
-    ],
+    omissions: [...unproven, ...failed, ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY))],
     notes: [
       ...unproven,
+      ...failed,
       ...lacking,
       ...passes.notes,
       ...explorer.coverage.notes,

@@ -35,6 +35,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     hasSeenDatabase: false,
     connectionErrors: [],
     refusedServers: [],
+    databasePorts: expect.arrayContaining([3306, 5432, 6379, 27017]) as unknown,
     notes: [],
     testFiles: [],
     failure: null,

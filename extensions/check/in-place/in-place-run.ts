@@ -50,6 +50,8 @@ export interface RunEnd {
   readonly connectionErrors: readonly string[];
   /** The servers to which every connection was refused. */
   readonly refusedServers: readonly string[];
+  /** The local ports of the servers that may hold an original. */
+  readonly databasePorts: readonly number[];
   /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
@@ -147,6 +149,7 @@ export class InPlaceRun implements HubOwner {
           ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
         ),
         refusedServers: await readRefusedServers(settings, view),
+        databasePorts: this.databases.localPorts(line),
         notes: [...this.notes],
         failure: this.failure,
       };

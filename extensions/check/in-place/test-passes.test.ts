@@ -17,6 +17,7 @@ describe('the passes over the tests', () => {
       return { exit: 'exit code 1', ...passes[pass][1] };
     };
   const SUCCEEDS = { exit: 'exit code 0' };
+  const FAILED = 'they have failed in every run';
   const STALLS = { stall: { pid: 7, testFile: null, request: 'POST /visits', symptom: 'idle' } };
 
   it.each([
@@ -100,7 +101,9 @@ describe('the passes over the tests', () => {
         experiments: requests + Number(replayedAfterStall),
         cutShort: cutShort === null ? undefined : (expect.stringContaining(cutShort) as unknown),
       });
-      const notes = report.notes.filter((each) => !each.includes("'unchecked stalls'"));
+      const notes = report.notes.filter(
+        (each) => !each.includes("'unchecked stalls'") && !each.includes(FAILED),
+      );
       expect(notes.slice(0, -1)).toEqual(note === null ? [] : [expect.stringContaining(note)]);
     }),
   );
@@ -131,17 +134,21 @@ describe('the passes over the tests', () => {
     }),
   );
 
-  it.each([
-    ['exit code 0', false],
-    ['exit code 1', true],
-  ])(
-    'name a refused server, which leaves the check incomplete only if the tests fail (%s)',
-    inVirtualTime(async (exit: string, isIncomplete: boolean) => {
-      const end = { exit, refusedServers: ['localhost:9000'] };
-      const { notes, omissions } = await check(scripted([1, end], [1, end]));
-      const note = expect.stringContaining('pass --allow localhost:9000 ') as unknown;
-      expect(notes).toContainEqual(note);
-      expect(omissions).toEqual(isIncomplete ? [note] : []);
+  it(
+    'leave the check incomplete unless one of them succeeds, whatever the tests have lacked',
+    inVirtualTime(async () => {
+      expect((await check(scripted([1], [1]))).omissions).toEqual([expect.stringContaining(FAILED)]);
+      expect((await check(scripted([1], [1, SUCCEEDS]))).omissions).toEqual([]);
+    }),
+  );
+
+  it(
+    "name the refused servers, and never advise allowing a database's",
+    inVirtualTime(async () => {
+      const refusedServers = ['localhost:5433', 'localhost:9000'];
+      const { notes } = await check(scripted([1, { ...SUCCEEDS, refusedServers, databasePorts: [5433] }]));
+      expect(notes).toContainEqual(expect.stringContaining('pass --allow localhost:9000 if'));
+      expect(notes).toContainEqual(expect.stringContaining('database server at localhost:5433:'));
     }),
   );
 

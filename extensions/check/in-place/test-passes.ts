@@ -93,7 +93,8 @@ export class TestPasses {
   get obstacles(): readonly string[] {
     const refused = this.passes.flatMap(({ refusedServers }) => refusedServers);
     const failed = this.hasSucceeded ? [] : this.passes.map(({ output }) => output);
-    return [...(refused.length > 0 ? [describeRefused(refused)] : []), ...explainViewErrors(failed.join())];
+    const ports = this.passes.flatMap(({ databasePorts }) => databasePorts);
+    return [...describeRefused(refused, ports), ...explainViewErrors(failed.join())];
   }
 
   /** Whether the tests have succeeded in any pass. */

@@ -32,9 +32,19 @@ export async function readRefusedServers(
   return [...named, ...hosts, ...(hasUnrouted ? [UNNAMED] : [])];
 }
 
-/** Says which servers the tests had to do without, and how to allow them. */
-export function describeRefused(servers: readonly string[]): string {
-  const names = [...new Set(servers)];
-  const allowed = names.map((name) => (name === UNNAMED ? 'HOSTNAME' : name));
-  return `connections to ${names.join(' and ')} were refused: stub them, or pass --allow ${allowed.join()} if that serves only the tests`;
+/** Says which servers the tests had to do without, and what to do. To allow a database's port would expose the original. */
+export function describeRefused(
+  servers: readonly string[],
+  databasePorts: readonly number[],
+): readonly string[] {
+  const { databases, others } = Object.groupBy(new Set(servers), (name) =>
+    databasePorts.some((port) => name === `localhost:${port}`) ? 'databases' : 'others',
+  );
+  const allowed = others?.map((name) => (name === UNNAMED ? 'HOSTNAME' : name)).join();
+  return [
+    others &&
+      `connections to ${others.join(' and ')} were refused: stub them, or pass --allow ${allowed} if that serves only the tests`,
+    databases &&
+      `a program was kept from the database server at ${databases.join(' and ')}: to reach the copy, it needs the database's URL in an argument or a variable`,
+  ].filter((text) => text !== undefined);
 }

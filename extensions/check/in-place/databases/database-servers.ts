@@ -3,7 +3,7 @@ import { DATABASE_URL, USUAL_PORTS, serverOfUrl } from '../../agent/launch/datab
 import { postgresAddressOf } from '../../agent/launch/redirect-launch.ts';
 import { isLocal as isOnThisMachine } from '../../agent/own-servers.ts';
 import { formatAddress } from '../../agent/messages/messages.ts';
-import type { DatabaseKind, Target } from '../../agent/messages/messages.ts';
+import type { Address, DatabaseKind, Target } from '../../agent/messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
 import { DataGuard } from './data-guard.ts';
 import { Refusal } from './database-server.ts';
@@ -30,7 +30,7 @@ export class DatabaseServers {
   private readonly names = new CopyNames();
   private readonly servers = new Map<
     string,
-    { readonly server: DatabaseAdapter; readonly guard: DataGuard }
+    { readonly address: Address; readonly server: DatabaseAdapter; readonly guard: DataGuard }
   >();
   private readonly allowedHosts: readonly string[];
   private readonly environment: Readonly<Record<string, string | undefined>>;
@@ -60,16 +60,12 @@ export class DatabaseServers {
     if (known !== undefined) return known.server;
     const guard = new DataGuard();
     const server = this.create(kind, { names: this.names, guard, isDisposable: this.isDisposable });
-    this.servers.set(key, { server, guard });
+    this.servers.set(key, { address, server, guard });
     return server;
   }
 
-  /**
-   * Returns the servers that any program of a command may reach directly, if the databases are disposable: those on the
-   * usual ports, and those that the command or the environment names.
-   */
-  disposableServers(line: string): readonly string[] {
-    if (!this.isDisposable) return [];
+  /** Returns the servers that may hold an original: those on the usual ports, and those that the command, the environment or a client names. */
+  private addresses(line: string): readonly Address[] {
     const urls = [line, ...Object.values(this.environment)].join(' ').matchAll(DATABASE_URL);
     const usual = ['localhost', ...this.allowedHosts].flatMap((host) =>
       Object.keys(USUAL_PORTS).map((port) => ({ host, port: Number(port) })),
@@ -78,7 +74,18 @@ export class DatabaseServers {
       ...usual,
       ...Array.from(urls, (url) => serverOfUrl(url).address),
       postgresAddressOf(this.environment),
-    ]
+      ...Array.from(this.servers.values(), ({ address }) => address),
+    ];
+  }
+
+  /** Returns the local ports of the servers that may hold an original. */
+  localPorts(line: string): readonly number[] {
+    return this.addresses(line).flatMap((each) => ('port' in each && isOnThisMachine(each) ? each.port : []));
+  }
+
+  /** Returns the servers that any program of a command may reach directly, which are none unless the databases are disposable. */
+  disposableServers(line: string): readonly string[] {
+    return (this.isDisposable ? this.addresses(line) : [])
       .filter(
         (address) =>
           isOnThisMachine(address) ||

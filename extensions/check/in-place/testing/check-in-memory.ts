@@ -81,6 +81,7 @@ export async function check(
       hasSeenDatabase: true,
       connectionErrors: [],
       refusedServers: [],
+      databasePorts: [],
       notes: service.notes,
       failure: null,
       ...end,
