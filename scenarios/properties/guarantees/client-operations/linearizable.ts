@@ -6,13 +6,6 @@ import type { Payload, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { describeOperation, storeModel } from './store-model.ts';
 import type { StoreInput, StoreOutput } from './store-model.ts';
 
-/**
- * The maximum number of search steps that the linearizability checker may take for one response. Responses
- * include the value that was found, so there is rarely more than one order to try. If operations with unknown
- * outcomes leave too many, a later response can still decide the history.
- */
-const STEPS_PER_RESPONSE = 20_000;
-
 /** A client's operation that is in progress. */
 interface PendingOperation {
   /** The operation's id in the linearizability checker. */
@@ -30,7 +23,7 @@ export class LinearizabilityCheck {
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
   private readonly byLease: boolean;
-  private readonly watch = new LinearizabilityWatch(storeModel, { stepsPerAnswer: STEPS_PER_RESPONSE });
+  private readonly watch = new LinearizabilityWatch(storeModel);
   /** By client: the number (tag) that identifies its current request, and that retries repeat. */
   private readonly tags: number[] = [];
   /** By client: its operation in progress, if that accesses the store. */
