@@ -12,7 +12,6 @@ const ALLOWED_IMPORTS = {
   'extensions/programs': {
     modules: ['sim', 'sim/format', 'reports', 'platform'],
     packages: [
-      'acorn',
       'cjs-module-lexer',
       'bson',
       'esbuild',
@@ -37,7 +36,6 @@ const ALLOWED_IMPORTS = {
     modules: ['sim', 'reports'],
     packages: [
       '@exodus/bytes',
-      'acorn',
       'cjs-module-lexer',
       'dotenv',
       'esbuild',

@@ -1,5 +1,4 @@
 import { createRequire } from 'node:module';
-import type * as Acorn from 'acorn';
 import type * as CjsModuleLexer from 'cjs-module-lexer';
 import type * as Esbuild from 'esbuild';
 import type * as OxcParser from 'oxc-parser';
@@ -7,7 +6,6 @@ import type * as OxcResolver from 'oxc-resolver';
 import type * as OxcTransform from 'oxc-transform';
 
 interface Libraries {
-  readonly acorn: typeof Acorn;
   readonly 'cjs-module-lexer': typeof CjsModuleLexer;
   readonly esbuild: typeof Esbuild;
   readonly 'oxc-parser': typeof OxcParser;

@@ -28,6 +28,7 @@ const TOOLING = [
     'dev/bundle/as-script.mjs',
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
+    'dev/bundle/code-lines.mjs',
     'dev/bundle/compacted.mjs',
     'dev/bundle/with-tabs.mjs',
     'dev/debugger/debug-session.mjs',

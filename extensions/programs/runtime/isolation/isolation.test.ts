@@ -90,7 +90,7 @@ describe('a program', async () => {
   // There is no warm-up run, because work that it left pending would end this run.
   await loadCode(system);
   // The program's eval needs the parser, which Lockstep reads from the disk on first use.
-  library('acorn');
+  library('oxc-parser');
   const input = system.generate(1, 5_000_000);
   const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults: [] } }));
   let resources: Resources = { made: new Set(), used: new Set() };

@@ -15,11 +15,11 @@ export interface GlobalDeclarations {
 
 /** Returns the declarations of a script, or null if it has none, or has a syntax error. */
 export function globalDeclarationsOf(code: string): GlobalDeclarations | null {
-  const program = /\b(?:var|function|let|const|class)\b/.test(code) ? parse(code, {}) : null;
+  const program = /\b(?:var|function|let|const|class)\b/.test(code) ? parse(code, 'script') : null;
   const all = program === null ? [] : [...new Set(namesScopedTo(program, null))];
   if (program === null || all.length === 0) return null;
   const directives = program.body.flatMap((node) =>
-    node.type === 'ExpressionStatement' && node.directive !== undefined ? node : [],
+    node.type === 'ExpressionStatement' && typeof node.directive === 'string' ? node : [],
   );
   const lexical = program.body
     .filter(

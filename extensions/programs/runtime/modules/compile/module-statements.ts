@@ -2,11 +2,11 @@ import type {
   ExportAllDeclaration,
   ExportDefaultDeclaration,
   ExportNamedDeclaration,
-  Identifier,
   ImportDeclaration,
-  Literal,
+  ModuleExportName,
   Program,
-} from 'acorn';
+  StringLiteral,
+} from 'oxc-parser';
 import { namesDeclaredBy } from './scopes.ts';
 import type { TextEdits } from './text-edits.ts';
 import { CONTEXT } from './transformed-module.ts';
@@ -23,8 +23,7 @@ const FUNCTION_HEAD = /(?:\s|\/\*[^]*?\*\/|\/\/.*|async|function|\*)*/y;
 /** `export default`, with any comments in between. */
 const EXPORT_DEFAULT = /export(?:\s|\/\*[^]*?\*\/|\/\/.*)+default/y;
 
-const nameOf = (node: Identifier | Literal): string =>
-  node.type === 'Identifier' ? node.name : String(node.value);
+const nameOf = (node: ModuleExportName): string => (node.type === 'Identifier' ? node.name : node.value);
 
 const member = (object: string, name: string): string =>
   /^[a-z_$][\w$]*$/i.test(name) ? `${object}.${name}` : `${object}[${JSON.stringify(name)}]`;
@@ -40,7 +39,7 @@ export class ModuleStatements {
   /** The expression that replaces each imported name. */
   readonly bindings = new Map<string, string>();
   /** The specifier literal of each `import` or `export … from` statement, for the dependency scan. */
-  readonly sources: Literal[] = [];
+  readonly sources: StringLiteral[] = [];
   /** The generated code refers to an entry by its index. One statement may have several entries. */
   private readonly imports: (ImportEntry & { readonly variable: string })[] = [];
   /** Maps each exported name to the local variable or expression that provides its value. */
@@ -108,8 +107,13 @@ export class ModuleStatements {
    * Adds an import entry and returns the name of the variable that holds it. The name resembles the
    * specifier, because error messages show it.
    */
-  private addEntry(source: Literal, kind: ImportEntry['kind'], names: string[], local?: string): string {
-    const specifier = String(source.value);
+  private addEntry(
+    source: StringLiteral,
+    kind: ImportEntry['kind'],
+    names: string[],
+    local?: string,
+  ): string {
+    const specifier = source.value;
     const [, stem = ''] = /([a-z_]\w*)(?:\.[cm]?[jt]sx?)?\W*$/i.exec(specifier) ?? [];
     const variable = local ?? `import_${stem}$${this.imports.length}`;
     this.imports.push({ specifier, kind, names, variable });
@@ -117,7 +121,7 @@ export class ModuleStatements {
   }
 
   /** Adds import entries for the given export names, and returns an expression that reads each name. */
-  private addNames(source: Literal, names: readonly string[]): string[] {
+  private addNames(source: StringLiteral, names: readonly string[]): string[] {
     const others = names.filter((name) => name !== 'default');
     const ofDefault = others.length < names.length ? this.addEntry(source, 'names', ['default']) : '';
     const ofOthers = others.length > 0 || names.length === 0 ? this.addEntry(source, 'names', others) : '';

@@ -9,7 +9,7 @@ function rewrite(source: string, sourceType: 'script' | 'module' = 'script') {
   const edits = new TextEdits(source);
   const found = new SyntaxRewriter(source, edits);
   found.rewrite(
-    library('acorn').parse(source, { ecmaVersion: 'latest', sourceType }),
+    library('oxc-parser').parseSync('a.js', source, { sourceType, preserveParens: false }).program,
     new Map([
       ['x', 'm.x'],
       ['new', 'm.new'],

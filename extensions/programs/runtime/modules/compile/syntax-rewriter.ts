@@ -1,4 +1,4 @@
-import type { AnyNode, CallExpression, Identifier, Literal, Program, TemplateLiteral } from 'acorn';
+import type { CallExpression, Node, Program } from 'oxc-parser';
 import { isGlobalName } from './global-names.ts';
 import { forEachChild, isFunction, namesScopedTo } from './scopes.ts';
 import type { TextEdits } from './text-edits.ts';
@@ -53,7 +53,7 @@ export class SyntaxRewriter {
    */
   private readonly statementStarts = new Set<number>();
   /** The variables whose properties are written, as `Array` in `Array.prototype.last = …`. */
-  private readonly written = new Set<AnyNode>();
+  private readonly written = new Set<Node>();
 
   constructor(source: string, edits: TextEdits) {
     this.source = source;
@@ -80,7 +80,7 @@ export class SyntaxRewriter {
    * `field` is the property of `parent` that holds `node`. A node is inspected before its children, because
    * their rewriting reads what that adds to `written` and `statementStarts`.
    */
-  private visit(node: AnyNode, parent: AnyNode | null, field: string, outer: Scope): void {
+  private visit(node: Node, parent: Node | null, field: string, outer: Scope): void {
     if (node.type === 'Identifier') {
       if (parent !== null && isVariable(parent, field)) this.visitVariable(node, parent, field, outer);
     } else if (node.type === 'ThisExpression') {
@@ -97,7 +97,7 @@ export class SyntaxRewriter {
     }
   }
 
-  private inspect(node: AnyNode, scope: Scope): void {
+  private inspect(node: Node, scope: Scope): void {
     const { type, start, end } = node;
     if (type === 'CallExpression') this.visitCall(node, scope);
     else if (type === 'AssignmentExpression') this.visitWrite(node.left, scope);
@@ -134,8 +134,8 @@ export class SyntaxRewriter {
     }
   }
 
-  private addDependency(node: AnyNode, kind: Dependency['kind']): void {
-    const specifier = node.type === 'Literal' || node.type === 'TemplateLiteral' ? textOf(node) : null;
+  private addDependency(node: Node, kind: Dependency['kind']): void {
+    const specifier = textOf(node);
     if (specifier === null) this.hasComputedDependencies = true;
     else this.dependencies.push({ specifier, kind, offset: node.start });
   }
@@ -144,7 +144,7 @@ export class SyntaxRewriter {
    * Records a write to a property. If `isObject` is true, `target` is the object that is written to rather
    * than the property.
    */
-  private visitWrite(target: AnyNode, scope: Scope, isObject = false): void {
+  private visitWrite(target: Node, scope: Scope, isObject = false): void {
     if (!isObject && target.type !== 'MemberExpression') return;
     let root = target;
     while (root.type === 'MemberExpression') root = root.object;
@@ -154,7 +154,12 @@ export class SyntaxRewriter {
     if (/^[A-Z]/.test(name) && isGlobalName(name)) this.written.add(root);
   }
 
-  private visitVariable(node: Identifier, parent: AnyNode, field: string, scope: Scope): void {
+  private visitVariable(
+    node: Extract<Node, { type: 'Identifier' }>,
+    parent: Node,
+    field: string,
+    scope: Scope,
+  ): void {
     const binding = scope.bindings.get(node.name);
     if (binding === undefined) {
       if (this.written.has(node))
@@ -185,7 +190,7 @@ function isUnshadowedGlobal(name: string, { shadowedGlobals }: Scope): boolean {
   return shadowedGlobals !== null && isGlobalName(name) && !shadowedGlobals.includes(name);
 }
 
-function scopeWithin(node: AnyNode, parent: AnyNode | null, outer: Scope): Scope {
+function scopeWithin(node: Node, parent: Node | null, outer: Scope): Scope {
   let scope = outer;
   const declared = namesScopedTo(node, parent);
   if (outer.shadowedGlobals !== null && declared.some(isGlobalName))
@@ -197,7 +202,7 @@ function scopeWithin(node: AnyNode, parent: AnyNode | null, outer: Scope): Scope
     scope = { ...scope, bindings };
   }
   if (isFunction(node)) {
-    const isStrict = scope.isStrict || (node.body.type === 'BlockStatement' && hasUseStrict(node.body.body));
+    const isStrict = scope.isStrict || (node.body?.type === 'BlockStatement' && hasUseStrict(node.body.body));
     const hasSloppyThis = node.type === 'ArrowFunctionExpression' ? scope.hasSloppyThis : !isStrict;
     return { ...scope, isStrict, hasSloppyThis, isTopLevel: false };
   }
@@ -205,25 +210,25 @@ function scopeWithin(node: AnyNode, parent: AnyNode | null, outer: Scope): Scope
   return node.type === 'ClassBody' ? { ...scope, isStrict: true } : scope;
 }
 
-function statementsOf(node: AnyNode): readonly AnyNode[] {
+function statementsOf(node: Node): readonly Node[] {
   if (node.type === 'SwitchCase') return node.consequent;
   return node.type === 'Program' || node.type === 'BlockStatement' || node.type === 'StaticBlock'
     ? node.body
     : [];
 }
 
-function hasUseStrict(body: readonly AnyNode[]): boolean {
+function hasUseStrict(body: readonly Node[]): boolean {
   return body.some((node) => node.type === 'ExpressionStatement' && node.directive === 'use strict');
 }
 
 /** Returns whether a node is an import or export statement that `ModuleStatements` removes entirely. */
-function isOnlyModuleSyntax(node: AnyNode): boolean {
+function isOnlyModuleSyntax(node: Node): boolean {
   if (node.type === 'ExportNamedDeclaration') return !node.declaration;
   return node.type === 'ImportDeclaration' || node.type === 'ExportAllDeclaration';
 }
 
 /** Whether an identifier in this field names a variable, and not a property or a label. */
-function isVariable(parent: AnyNode, field: string): boolean {
+function isVariable(parent: Node, field: string): boolean {
   if (field === 'key' || field === 'property') return 'computed' in parent && parent.computed;
   return field !== 'label' && field !== 'meta';
 }
@@ -236,19 +241,21 @@ function isDirectEval({ callee, optional }: CallExpression, { bindings }: Scope)
  * Returns whether a use of `this` could expose the real global object. Uses such as `this.count` and `this
  * instanceof Parser` behave the same for either global object, and are left alone.
  */
-function mayExposeGlobals(parent: AnyNode | null, field: string): boolean {
+function mayExposeGlobals(parent: Node | null, field: string): boolean {
   if (parent?.type === 'BinaryExpression') return parent.operator !== 'instanceof';
   if (parent?.type !== 'MemberExpression' || field !== 'object' || parent.computed) return true;
   const name = parent.property.type === 'Identifier' ? parent.property.name : '';
   return name === 'eval' || isGlobalName(name);
 }
 
-function textOf(node: Literal | TemplateLiteral): string | null {
+function textOf(node: Node): string | null {
   if (node.type === 'Literal') return typeof node.value === 'string' ? node.value : null;
-  return node.expressions.length === 0 ? (node.quasis[0]?.value.cooked ?? null) : null;
+  return node.type === 'TemplateLiteral' && node.expressions.length === 0
+    ? (node.quasis[0]?.value.cooked ?? null)
+    : null;
 }
 
-function awaits(node: AnyNode): boolean {
+function awaits(node: Node): boolean {
   if (node.type === 'VariableDeclaration') return node.kind === 'await using';
   return node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
 }

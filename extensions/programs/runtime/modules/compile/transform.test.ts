@@ -1,3 +1,4 @@
+import { Script } from 'node:vm';
 import { expect, it } from 'vitest';
 import { transform, transformGenerated, withoutHashbang } from './transform.ts';
 import type { TransformSettings } from './transform.ts';
@@ -74,12 +75,23 @@ it.each<[string, Partial<TransformSettings>, object]>([
 it('lowers standard decorators at the last level, and keeps the names and the map to the source', () => {
   const settings = { ...PACKAGE_FILE, language: 'ts' } as const;
   const source = 'class A { @d a: string }';
-  expect(transform(source, settings, 'quick')).toBeNull();
+  expect(() => new Script(transform(source, settings, 'quick')?.code ?? '')).toThrow(SyntaxError);
   expect(transform('1', settings, 'parse')).toBeNull();
   const { code, sourceMap } = transform(source, settings, 'lower') ?? {};
   expect(code).toContain('__name(');
   expect(sourceMap).toContain('mappings');
   expect(sourceMap).not.toContain('sourcesContent');
+});
+
+it.each([
+  'import defer * as a from "a"',
+  'import source a from "a"',
+  'import a from "a" assert { type: "json" }',
+  'export * from "a" assert {}',
+  'export { undeclared }',
+  'import a from "a"; let a',
+])('does not hide an error by removing the statement that has it: %s', (code) => {
+  expect(transform(code, PACKAGE_FILE, 'parse')).toBeNull();
 });
 
 it('rewrites generated code that is valid only inside a method, and leaves invalid code alone', () => {

@@ -1,6 +1,7 @@
-import type { Options, Program } from 'acorn';
+import type { Node, Program } from 'oxc-parser';
 import { globalsMentioned } from './global-names.ts';
 import { library } from '../../../../../platform/source/libraries.ts';
+import { LineIndex } from '../../../../../platform/source/syntax-tree.ts';
 import { ModuleStatements } from './module-statements.ts';
 import { SyntaxRewriter } from './syntax-rewriter.ts';
 import { TextEdits } from './text-edits.ts';
@@ -32,6 +33,12 @@ export const EFFORTS = ['quick', 'parse', 'lower'] as const;
 /** How thoroughly a source file is parsed and rewritten before it runs: one of {@link EFFORTS}. */
 export type Effort = (typeof EFFORTS)[number];
 
+/**
+ * The parser passes its tree as JSON, which has up to 32 times the size of minified code and must fit into a string. Its other way
+ * reserves gigabytes of address space, so only longer files use that.
+ */
+const MAX_CHARS_AS_JSON = 8_000_000;
+
 const SPACE_OR_COMMENT = /\s+|\/\/.*|\/\*[^]*?\*\//y;
 const USE_STRICT = /^(['"])use strict\1(?!\s*[-+*%.,?([`=<>&|^])/;
 const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
@@ -60,14 +67,27 @@ export function withoutHashbang(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/^#!/, '//');
 }
 
-/** Parses code, and returns null if it has a syntax error or syntax that the parser does not know. */
-export function parse(code: string, options: Partial<Options>): Program | null {
-  try {
-    return library('acorn').parse(code, { ecmaVersion: 'latest', ...options });
-  } catch (error) {
-    if (error instanceof SyntaxError) return null;
-    throw error;
-  }
+/**
+ * Parses code, and returns null if it has a syntax error. For `commonjs`, errors that depend on scopes are left to V8, so
+ * the code may also be a part of a method.
+ */
+export function parse(code: string, sourceType: 'script' | 'commonjs' | 'module'): Program | null {
+  const parsed = library('oxc-parser').parseSync('module.js', code, {
+    sourceType,
+    preserveParens: false,
+    showSemanticErrors: sourceType !== 'commonjs',
+    rawTransfer: code.length > MAX_CHARS_AS_JSON,
+  });
+  if (parsed.errors.length > 0) return null;
+  return parsed.program.body.some((node) => isUnsupportedImport(node, code)) ? null : parsed.program;
+}
+
+/** Whether a statement has a phase or an `assert` clause. The parser accepts both, and V8 never sees the statement. */
+function isUnsupportedImport(node: Node, code: string): boolean {
+  if (!('attributes' in node && 'source' in node) || node.source === null) return false;
+  return (
+    ('phase' in node && node.phase !== null) || /^\s*assert\b/.test(code.slice(node.source.end, node.end))
+  );
 }
 
 /**
@@ -108,8 +128,8 @@ function rewriteModule(
   { code, sourceMap }: Transpiled,
   settings: TransformSettings,
 ): TransformedModule | null {
-  const script = settings.type === 'module' ? null : parse(code, { sourceType: 'commonjs' });
-  const program = script ?? parse(code, { sourceType: 'module' });
+  const script = settings.type === 'module' ? null : parse(code, 'commonjs');
+  const program = script ?? parse(code, 'module');
   if (program === null) return null;
   const edits = new TextEdits(code);
   const statements = script === null ? new ModuleStatements(program, code, edits) : null;
@@ -122,18 +142,21 @@ function rewriteModule(
   const format = statements === null || canBeCommonJs ? 'commonjs' : 'module';
   const declared = statements?.finish(format, found.hasTopLevelAwait) ?? null;
   const imported = (statements?.sources ?? []).map(
-    ({ value, start }) => ({ specifier: String(value), kind: 'static-import', offset: start }) as const,
+    ({ value, start }) => ({ specifier: value, kind: 'static-import', offset: start }) as const,
   );
   const edited = edits.apply();
+  const dependencies = settings.isOwn ? [...imported, ...found.dependencies] : [];
+  const lines = new LineIndex(dependencies.length > 0 ? code : '');
   return {
     format,
     code: edits.isEmpty && sourceMap === null ? null : edited.code,
     interface: declared,
     globals: found.hasDirectEval ? null : globalsMentioned(code),
-    dependencies: (settings.isOwn ? [...imported, ...found.dependencies] : []).map(({ offset, ...rest }) => {
-      const { line, column } = library('acorn').getLineInfo(code, offset);
-      return { ...rest, line, column: column + 1 };
-    }),
+    dependencies: dependencies.map(({ offset, ...rest }) => ({
+      ...rest,
+      line: lines.lineOf(offset),
+      column: lines.columnOf(offset),
+    })),
     hasComputedDependencies: found.hasComputedDependencies,
     mayChangeBuiltins: !settings.isOwn || found.writesAtTopLevel || /prototype|__proto__/i.test(code),
     isSloppy: script !== null && isSloppy(code),
@@ -147,12 +170,7 @@ function rewriteModule(
  * with a syntax error stays as it is, for V8 to reject.
  */
 export function transformGenerated(code: string, imported?: ReadonlyMap<string, string>): string {
-  const options = {
-    allowReturnOutsideFunction: true,
-    allowSuperOutsideMethod: true,
-    checkPrivateFields: false,
-  };
-  const program = imported !== undefined || needsRewriting(code) ? parse(code, options) : null;
+  const program = imported !== undefined || needsRewriting(code) ? parse(code, 'commonjs') : null;
   if (program === null) return code;
   const edits = new TextEdits(code);
   new SyntaxRewriter(code, edits).rewrite(program, imported);
