@@ -7,7 +7,7 @@ const TESTS = ['**/*.test.ts', '**/testing/**/*.ts'];
 /** The repository's modules and what each may import besides itself. Tests may import what they need. */
 const ALLOWED_IMPORTS = {
   core: { modules: [], packages: [], node: false },
-  sim: { modules: [], packages: ['dequal', 'escape-string-regexp', 'seedrandom'], node: false },
+  sim: { modules: [], packages: ['dequal', 'seedrandom'], node: false },
   'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
   'extensions/programs': {
     modules: ['sim', 'sim/format', 'reports', 'platform'],
@@ -15,7 +15,6 @@ const ALLOWED_IMPORTS = {
       'cjs-module-lexer',
       'bson',
       'esbuild',
-      'escape-string-regexp',
       'http-parser-js',
       'oxc-parser',
       'oxc-resolver',
@@ -28,7 +27,7 @@ const ALLOWED_IMPORTS = {
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['dequal', 'yaml'], node: false },
   reports: {
     modules: ['sim', 'sim/format'],
-    packages: ['dequal', 'escape-string-regexp', 'fast-xml-builder', 'preact'],
+    packages: ['dequal', 'fast-xml-builder', 'preact'],
     node: true,
   },
   'extensions/live': { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
@@ -67,7 +66,7 @@ const ALLOWED_IMPORTS = {
       'extensions/programs',
       'extensions/check/experiments',
     ],
-    packages: ['esbuild', 'escape-string-regexp', 'shell-quote', 'yaml'],
+    packages: ['esbuild', 'shell-quote', 'yaml'],
     node: true,
   },
   'extensions/check/experiments': {
@@ -91,7 +90,7 @@ const ALLOWED_IMPORTS = {
   runner: {
     // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
     modules: ['sim', 'sim/format', 'reports', 'platform', 'exports'],
-    packages: ['bullmq', 'esbuild', 'escape-string-regexp', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
+    packages: ['bullmq', 'esbuild', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
     node: true,
   },
   cli: {
@@ -116,7 +115,7 @@ const ALLOWED_IMPORTS = {
   },
   gates: {
     modules: ['sim', 'sim/format', 'reports', 'platform', 'runner', 'exports'],
-    packages: ['escape-string-regexp', 'fast-check', 'pure-rand', 'vitest'],
+    packages: ['fast-check', 'pure-rand', 'vitest'],
     node: true,
   },
   examples: { modules: [], packages: ['lockstep'], node: false },

@@ -1,7 +1,6 @@
 import { packageManagerFor } from '../reports/package-manager.ts';
 import { relativePath } from '../reports/paths.ts';
 import { shellQuote, withVariables } from '../reports/index.ts';
-import escapeStringRegexp from 'escape-string-regexp';
 
 /** The test that a gate is in. */
 export interface TestLocation {
@@ -40,10 +39,7 @@ export function commandOf(
   return withVariables(variables, parts.join(' '));
 }
 
-/** Escapes a test's name for a command that people read. Outside a character class, a hyphen needs no escape. */
+/** Escapes a test's name for a command that people read. `RegExp.escape` would turn spaces and letters into codes. */
 function escapeRegExp(text: string): string {
-  return text
-    .split('-')
-    .map((part) => escapeStringRegexp(part))
-    .join('-');
+  return text.replace(/[|\\{}()[\]^$+*?.]/g, '\\$&');
 }

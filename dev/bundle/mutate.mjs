@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import escapeRegExp from 'escape-string-regexp';
 
 const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
@@ -104,7 +103,7 @@ export function mutating(sources) {
     setup({ onLoad }) {
       // The filter matches only the patched file, because each match costs a message from esbuild's process.
       for (const [file, contents] of sources) {
-        const filter = new RegExp(`^${escapeRegExp(join(ROOT, file))}$`);
+        const filter = new RegExp(`^${RegExp.escape(join(ROOT, file))}$`);
         onLoad({ filter }, () => ({ contents, loader: 'ts' }));
       }
     },

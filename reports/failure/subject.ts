@@ -3,7 +3,6 @@ import type { NodeStep, RunSteps } from './run-steps.ts';
 import { isSameResource } from './same-resource.ts';
 import { groupsOf, usesOf } from './trace-fields.ts';
 import type { ResourceUse } from './trace-fields.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /** The maximum number of changes of resources that are candidates for a chain. */
 const MAX_HISTORY = 12;
@@ -36,8 +35,8 @@ function namesIn({ message, expected, seen }: Violation): readonly string[] {
 }
 
 function patternOf(name: string): RegExp {
-  const escaped = escapeRegExp(name);
-  return new RegExp(`(?<!\\w)${escaped.replace(/ (?=\d+$)/, 's?\\W+')}(?!\\w)`, 'i');
+  const parts = name.split(/ (?=\d+$)/).map((part) => RegExp.escape(part));
+  return new RegExp(`(?<!\\w)${parts.join('s?\\W+')}(?!\\w)`, 'i');
 }
 
 /**

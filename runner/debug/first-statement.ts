@@ -7,7 +7,6 @@ import type { TraceRequest } from '../backend/run-request.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import type { ThreadJob } from '../threads/thread-pool.ts';
 import type { HandledEvent } from './handlers.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /** The place in a script at which the code under test begins to handle an event. Lines and columns count from 0. */
 export interface FirstStatement {
@@ -57,7 +56,7 @@ const NO_STATE_MACHINE = String.raw`^(?!lockstep-system:|.*\.core\.js$)`;
 /** Matches the URL of every script but a program's own files. */
 const NO_PROGRAM = [
   '^$|^node:|^wasm:|^lockstep-system:|/node_modules/',
-  `^${escapeRegExp(PACKAGE_ROOT.href)}(build|cli|dist)/`,
+  `^${RegExp.escape(PACKAGE_ROOT.href)}(build|cli|dist)/`,
 ].join('|');
 
 /**

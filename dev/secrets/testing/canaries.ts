@@ -2,7 +2,6 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gunzipSync, inflateSync } from 'node:zlib';
 import { fromBase85 } from '../../../reports/page/encoding/base85.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /** Made-up secrets, by where a project has them. */
 export const CANARIES = {
@@ -41,7 +40,7 @@ const PIECES = Object.entries(CANARIES).flatMap(([name, value]) => {
   ].map((piece) => ({ name, piece }));
 });
 
-const ANY_PIECE = new RegExp(PIECES.map(({ piece }) => escapeRegExp(piece)).join('|'));
+const ANY_PIECE = new RegExp(PIECES.map(({ piece }) => RegExp.escape(piece)).join('|'));
 
 /** Returns a text, and the content of its compressed parts: origins, results of workers, and the data of pages. */
 export function unpacked(text: string): readonly string[] {

@@ -3,7 +3,6 @@ import { isMeantToRead } from '../experiments/flow/step.ts';
 import { ANY_METHOD } from './messages/messages.ts';
 import type { RegisteredRoute } from './messages/messages.ts';
 import { alternativesOf } from './route-patterns.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /** A route as its framework keeps it, without the paths at which its router is mounted. */
 interface Declaration {
@@ -116,7 +115,7 @@ function expressionOf(paths: Paths): string {
   const partOf = (segment: string | RegExp): string => {
     if (typeof segment !== 'string') return `.*?(?:${segment.source.replace(/^\^/, '')}).*`;
     if (segment.includes('*')) return '(?:/.*)?';
-    return segment.includes(':') ? '/[^/]+' : `/${escapeRegExp(segment)}`;
+    return segment.includes(':') ? '/[^/]+' : `/${RegExp.escape(segment)}`;
   };
   return `^(?:${paths.map((segments) => segments.map(partOf).join('')).join('|')})/?$`;
 }

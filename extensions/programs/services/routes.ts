@@ -1,5 +1,4 @@
 import { unescape } from 'node:querystring';
-import escapeRegExp from 'escape-string-regexp';
 
 /** The type of a parsed JSON value. It is `any`, so that route handlers can read fields without casts. */
 type Parsed = ReturnType<typeof JSON.parse>;
@@ -94,7 +93,7 @@ function entryOf<State>(name: string, route: Route<State>): Entry<State> {
   // The pieces repeat in threes: literal text, parameter name, optional plus sign.
   const pieces = path.split(PART);
   const source = pieces.map((piece, at) => {
-    if (at % 3 === 0) return escapeRegExp(piece);
+    if (at % 3 === 0) return RegExp.escape(piece);
     return at % 3 === 1 ? '' : piece === '+' ? '(.*)' : '([^/]+)';
   });
   const names = pieces.filter((_, at) => at % 3 === 1);

@@ -1,6 +1,5 @@
 import type { Violation } from './violation.ts';
 import { asText, signatureOf, withCause } from './signature.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /** The start of the description of an unhandled `error` event. Its articles are no names of nodes. */
 export const UNHANDLED_EVENT = "an 'error' event without a listener";
@@ -49,7 +48,7 @@ function replaceNames(text: string, replacements: ReadonlyMap<string, string>): 
   const names = [...replacements.keys()]
     .filter((name) => text.includes(name))
     .sort((a, b) => b.length - a.length)
-    .map((name) => escapeRegExp(name));
+    .map((name) => RegExp.escape(name));
   if (names.length === 0) return text;
   const wholeName = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${names.join('|')})(?![\\p{L}\\p{N}_])`, 'gu');
   return text

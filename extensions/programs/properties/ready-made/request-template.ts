@@ -1,6 +1,5 @@
 import type { SettlingProcess, WorkloadRun } from '../../../../sim/index.ts';
 import type { ProgramRequest } from '../../runtime/requests/request-types.ts';
-import escapeRegExp from 'escape-string-regexp';
 
 /**
  * A request of a ready-made property: the name of an exported function, or a request with the placeholders `{key}`,
@@ -134,7 +133,7 @@ function matches(template: unknown, value: unknown, fields: Partial<Record<Field
   if (typeof template !== 'string' || typeof value !== 'string') return template === value;
   // Every second part is the name of a field.
   const parts = template.split(PLACEHOLDER);
-  const pattern = parts.map((part, at) => (at % 2 === 0 ? escapeRegExp(part) : '([\\w-]+)')).join('');
+  const pattern = parts.map((part, at) => (at % 2 === 0 ? RegExp.escape(part) : '([\\w-]+)')).join('');
   const found = new RegExp(`^${pattern}$`).exec(value);
   for (const [at, text] of found?.slice(1).entries() ?? []) fields[parts[2 * at + 1] as Field] = text;
   return found !== null;
