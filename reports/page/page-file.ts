@@ -1,7 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { decodeRun } from './decoded-run.ts';
 import type { DecodedRun } from './decoded-run.ts';
-import { toBase85 } from './encoding/base85.ts';
 import { pageOpening } from './html.ts';
 import type { PageHead, PageRun, PageWait } from './page-data.ts';
 import type { RecordedRun } from './run-recorder.ts';
@@ -14,7 +13,7 @@ const UNMASKED: Mask = (json) => json;
 /**
  * Returns the self-contained HTML report of one run. `viewer` is the script that displays it.
  *
- * All data from the run is compressed and encoded in base 85, so no name or value can be interpreted as
+ * All data from the run is compressed and encoded in base64, so no name or value can be interpreted as
  * markup. Only the title is text, and it is escaped.
  */
 export function pageFile(viewer: string, run: PageRun, recorded: RecordedRun, mask = UNMASKED): string {
@@ -52,7 +51,7 @@ function dataBlock(run: PageRun, recorded: RecordedRun, mask: Mask): string {
 
 /** Returns a short script that decompresses another one and runs it. The viewer is most of a short run's page. */
 function selfExtracting(script: string): string {
-  const bytes = `Uint8Array.from(atob('${gzipSync(script, { level: 9 }).toString('base64')}'), (c) => c.charCodeAt(0))`;
+  const bytes = `Uint8Array.fromBase64('${gzipSync(script, { level: 9 }).toString('base64')}')`;
   const stream = `new Blob([${bytes}]).stream().pipeThrough(new DecompressionStream('gzip'))`;
   const run = `(text) => document.head.append(Object.assign(document.createElement('script'), { text }))`;
   return `new Response(${stream}).text().then(${run});`;
@@ -60,7 +59,7 @@ function selfExtracting(script: string): string {
 
 function compress(data: Uint8Array | string): string {
   // A low `memLevel` gives short blocks, whose codes fit each column better. A higher level saves 1 %, in four times the time.
-  return toBase85(gzipSync(data, { memLevel: 6 }));
+  return gzipSync(data, { memLevel: 6 }).toString('base64');
 }
 
 function bytesOf(run: PageRun, { head, columns }: RecordedRun, mask: Mask): Uint8Array {

@@ -6,7 +6,6 @@ import { decodeRun } from './decoded-run.ts';
 import type { DecodedRun } from './decoded-run.ts';
 import { plainAt, valueAt } from './decoded-state.ts';
 import { effectsOfEvent, inFlight } from './event-effects.ts';
-import { fromBase85 } from './encoding/base85.ts';
 import { NO_FILTER, filteredEvents } from './event-filter.ts';
 import type { PageRun } from './page-data.ts';
 import { pageFile, withRun } from './page-file.ts';
@@ -97,7 +96,7 @@ function page(): string {
 
 function decoded(text: string): DecodedRun {
   const [, data = ''] = /data-run="found">([^<]*)</.exec(text) ?? [];
-  return decodeRun(new Uint8Array(gunzipSync(fromBase85(data))));
+  return decodeRun(new Uint8Array(gunzipSync(Uint8Array.fromBase64(data))));
 }
 
 describe('the HTML report of a run', () => {

@@ -4,7 +4,6 @@ import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { decodeRun } from '../../reports/page/decoded-run.ts';
-import { fromBase85 } from '../../reports/page/encoding/base85.ts';
 import { createBackend } from '../create-backend.ts';
 
 /** No message leads from the pause to the violation: the nodes do not talk to each other. */
@@ -36,7 +35,9 @@ export default defineSystem({
 /** The steps to the violation, as a page has them. */
 function chainOf(page: string, role: string): readonly string[] {
   const [, data = ''] = new RegExp(`data-run="${role}">([^<]*)<`).exec(page) ?? [];
-  return decodeRun(new Uint8Array(gunzipSync(fromBase85(data)))).run.steps.map(({ words }) => words);
+  return decodeRun(new Uint8Array(gunzipSync(Uint8Array.fromBase64(data)))).run.steps.map(
+    ({ words }) => words,
+  );
 }
 
 it('the remaining fault of a shrunk run appears in every report of that run', async () => {

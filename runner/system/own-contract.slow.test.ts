@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { fromBase85 } from '../../reports/page/encoding/base85.ts';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -34,7 +33,7 @@ function scenario(change: (text: string) => string): string {
 /** Returns the data of the original run that an HTML report embeds. */
 function dataOf(page: string): string {
   const [, packed = ''] = /<script type="text\/plain" data-run="found">(.*?)<\/script>/s.exec(page) ?? [];
-  return gunzipSync(fromBase85(packed)).toString();
+  return gunzipSync(Uint8Array.fromBase64(packed)).toString();
 }
 
 describe('a cluster of the user’s own', () => {

@@ -1,7 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gunzipSync, inflateSync } from 'node:zlib';
-import { fromBase85 } from '../../../reports/page/encoding/base85.ts';
 
 /** Made-up secrets, by where a project has them. */
 export const CANARIES = {
@@ -56,12 +55,6 @@ export function unpacked(text: string): readonly string[] {
       ([packed]) =>
         () =>
           gunzipSync(Buffer.from(packed, 'base64')),
-    ),
-    ...Array.from(
-      text.matchAll(/<script type="text\/plain" data-[^>]*>([^<]*)</g),
-      ([, packed = '']) =>
-        () =>
-          gunzipSync(fromBase85(packed)),
     ),
   ];
   return [text, ...parts.flatMap((unpack) => unpacked(unpack().toString()))];

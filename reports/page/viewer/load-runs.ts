@@ -1,6 +1,5 @@
 import { decodeRun } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
-import { fromBase85 } from '../encoding/base85.ts';
 import type { PageWait } from '../page-data.ts';
 
 /** Decodes the runs that are embedded in the page, keyed by role. It makes no network request. */
@@ -26,6 +25,8 @@ export async function loadWaits(): Promise<readonly PageWait[]> {
 }
 
 async function decompressed(text: string): Promise<Uint8Array> {
-  const stream = new Blob([fromBase85(text)]).stream().pipeThrough(new DecompressionStream('gzip'));
+  const stream = new Blob([Uint8Array.fromBase64(text)])
+    .stream()
+    .pipeThrough(new DecompressionStream('gzip'));
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
