@@ -335,9 +335,7 @@ export class CampaignTally {
   }
 
   private pooledMeasureOf(name: string): PooledMeasure {
-    const pooled = this.observations.get(name) ?? new PooledMeasure();
-    this.observations.set(name, pooled);
-    return pooled;
+    return this.observations.getOrInsertComputed(name, () => new PooledMeasure());
   }
 
   private addShare(name: string, right: number, n: number): void {

@@ -104,8 +104,7 @@ export class EvidenceTally {
       this.obligations.set(key, { ...first, isMet: first.isMet || each.isMet });
     }
     for (const each of attempts) {
-      const counter = this.attempts.get(each.kind) ?? new AttemptCounter(each.kind);
-      this.attempts.set(each.kind, counter);
+      const counter = this.attempts.getOrInsertComputed(each.kind, () => new AttemptCounter(each.kind));
       counter.add(each);
     }
     for (const { node, starts, ends, runs, endedRuns, lastError, ...rest } of programs) {

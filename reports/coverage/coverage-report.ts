@@ -3,7 +3,6 @@ import { TERMINAL_WIDTH, columns, facts, truncate } from '../terminal/columns.ts
 import type { Cell, Column } from '../terminal/columns.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { PointKind } from './code-point.ts';
-import { grouped } from './coverage-summary.ts';
 import type { CoverageSummary, ListedPoint, ReachedShare } from './coverage-summary.ts';
 
 /** The paths of the files that `--coverage` writes. */
@@ -140,7 +139,7 @@ function listLines(points: readonly ListedPoint[], rowOf: RowOf, isFull: boolean
   const largest = new Set([...points].sort((a, b) => b.outcomes - a.outcomes).slice(0, MAX_LISTED));
   const shown = isFull ? points : points.filter((point) => largest.has(point));
   const layout = (['right', 'left', 'left'] as const).map((align) => ({ title: '', align }));
-  const lines = [...grouped(shown, ({ file }) => file)].flatMap(([file, own]) => {
+  const lines = [...Map.groupBy(shown, ({ file }) => file)].flatMap(([file, own]) => {
     const rows = own.map((point): Cell[] => [String(point.line).padStart(6), ...rowOf(point)]);
     return [`  ${paint.cyan(file)}`, ...columns(layout, rows, paint.dim)];
   });

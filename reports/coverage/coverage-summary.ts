@@ -77,15 +77,15 @@ export function coverageSummary(coverage: CodeCoverage, among?: ReadonlySet<numb
     ...totalsOf(all),
     folders: byPath(all, ({ file }) => posix.dirname(file)),
     files: byPath(all, ({ file }) => file),
-    missed: listed(grouped(missed, outermost)),
-    excluded: listed(grouped(excluded, ({ owner }) => owner)),
+    missed: listed(Map.groupBy(missed, outermost)),
+    excluded: listed(Map.groupBy(excluded, ({ owner }) => owner)),
     ...(unparsed.length > 0 && { unparsed }),
     ...(unmeasuredPackages.length > 0 && { unmeasuredPackages }),
   };
 }
 
 function byPath(points: readonly CountedPoint[], pathOf: (point: CountedPoint) => string): PathCoverage[] {
-  return [...grouped(points, pathOf)]
+  return [...Map.groupBy(points, pathOf)]
     .map(([path, own]) => ({ path, ...totalsOf(own) }))
     .sort((a, b) => compareText(a.path, b.path));
 }
@@ -102,18 +102,6 @@ function totalsOf(points: readonly CountedPoint[]): CoverageTotals {
     statements: shareOf(points.filter(({ kind }) => kind === 'statement')),
     ...(catchBlocks.total > 0 && { catchBlocks }),
   };
-}
-
-/** Groups items by a key, in the order in which the keys first occur. */
-export function grouped<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }
 
 function compareText(a: string, b: string): number {

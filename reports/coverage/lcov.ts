@@ -1,7 +1,6 @@
 import type { CodeCoverage } from './code-point.ts';
 import { countedPoints, isOutcome } from './counted-points.ts';
 import type { CountedPoint } from './counted-points.ts';
-import { grouped } from './coverage-summary.ts';
 
 /** The two outcomes of an `if` or a `?:`. */
 type Branch = readonly [whenTrue: CountedPoint, whenFalse: CountedPoint];
@@ -19,10 +18,10 @@ export function lcovOf(coverage: CodeCoverage, exists: (path: string) => boolean
   // Go has no probe for a condition that is false, so its `true` stands for the block, as a `case` does.
   const isBlock = (point: CountedPoint): boolean =>
     !isOutcome(point) || point.kind === 'case' || (point.kind === 'true' && branchOf(point).length === 0);
-  return [...grouped(counted.values(), ({ file, path = file }) => path)]
+  return [...Map.groupBy(counted.values(), ({ file, path = file }) => path)]
     .filter(([path]) => exists(path))
     .flatMap(([path, points]) => {
-      const lines = [...grouped(points, ({ line }) => line)]
+      const lines = [...Map.groupBy(points, ({ line }) => line)]
         .sort(([a], [b]) => a - b)
         .flatMap(([line, own]) => lineOf(line, own.filter(isBlock), own.flatMap(branchOf)));
       return [
@@ -68,7 +67,7 @@ function branchRecords({ line, branches }: Line): string[] {
 
 /** The format identifies a function by its name, so a repeated name gets a number. A comma would end the name. */
 function functionRecords(functions: readonly CountedPoint[]): string[] {
-  const named = [...grouped(functions, ({ text }) => text.replaceAll(',', ' '))].flatMap(([name, same]) =>
+  const named = [...Map.groupBy(functions, ({ text }) => text.replaceAll(',', ' '))].flatMap(([name, same]) =>
     same.map(({ line, runs }, at) => ({ line, runs, name: at === 0 ? name : `${name} #${at + 1}` })),
   );
   return [

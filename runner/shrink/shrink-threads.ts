@@ -55,8 +55,9 @@ export const SHRINK_JOB: ThreadJob<Setup, Task, CandidateResult | null> = {
       const isCancelled = (): boolean => Atomics.load(round, 0) !== task?.round;
       if (task === null || isCancelled()) return null;
       const { seed, violation, directory, omitted } = task.subject;
-      const search = searches.get(seed) ?? scenario.shrink(seed, violation, directory, omitted);
-      searches.set(seed, search);
+      const search = searches.getOrInsertComputed(seed, () =>
+        scenario.shrink(seed, violation, directory, omitted),
+      );
       return search.run(task.candidate, () =>
         isCancelled() ? Promise.reject(new OutOfTime()) : Promise.resolve(),
       );

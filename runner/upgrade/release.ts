@@ -107,9 +107,7 @@ export class Release implements EarlierRelease {
   }
 
   private copy(project: string | null): Promise<string> {
-    const known = this.copies.get(project) ?? this.cached(project);
-    this.copies.set(project, known);
-    return known;
+    return this.copies.getOrInsertComputed(project, () => this.cached(project));
   }
 
   /**

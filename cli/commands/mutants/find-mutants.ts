@@ -94,9 +94,7 @@ export async function findMutants(
       const hashes = new Map<string, Promise<string>>();
       const correctHash = (options: readonly string[], stop: Stop): Promise<string> => {
         const key = options.join(' ');
-        const hash = hashes.get(key) ?? hashWithoutBug(options, search, host, stop);
-        hashes.set(key, hash);
-        return hash;
+        return hashes.getOrInsertComputed(key, () => hashWithoutBug(options, search, host, stop));
       };
       await forEachParallel(chosen, jobs, interrupt, async (mutant, stop) => {
         const properties = propertiesOf(mutant);

@@ -21,9 +21,7 @@ const costs = new Map<string, Cost>();
 
 /** Returns the cost of a plain run, or of a step before a wait. Several waits share it. */
 function once(shared: string): Cost {
-  const cost = costs.get(shared) ?? project.time(shared);
-  costs.set(shared, cost);
-  return cost;
+  return costs.getOrInsertComputed(shared, () => project.time(shared));
 }
 
 function measure({ name, files, before, command: timed, plain }: Wait): string {

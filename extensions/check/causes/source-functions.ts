@@ -21,12 +21,10 @@ export class SourceFunctions {
 
   /** Returns the functions of a file, each before those inside it. The first stands for the whole file. */
   inFile(file: string): readonly SourceFunction[] {
-    const functions = this.byFile.get(file) ?? [
+    return this.byFile.getOrInsertComputed(file, () => [
       { file, name: null, firstLine: 0, lastLine: Infinity },
       ...parseFunctions(file),
-    ];
-    this.byFile.set(file, functions);
-    return functions;
+    ]);
   }
 
   /** Returns the innermost function at a location such as `/shop/src/store.ts:41`. */

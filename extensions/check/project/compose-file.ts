@@ -85,9 +85,9 @@ export function composeServices(
 }
 
 function merge(all: readonly (Definitions | null)[]): Definitions {
-  const merged = new Map<string, readonly Layer[]>();
+  const merged = new Map<string, Layer[]>();
   for (const [name, layers] of all.flatMap((each) => [...(each ?? [])]))
-    merged.set(name, [...(merged.get(name) ?? []), ...layers]);
+    merged.getOrInsert(name, []).push(...layers);
   return merged;
 }
 

@@ -88,8 +88,7 @@ interface Omission {
 /** One line for each reason, or with `isVerbose` for each entry. `noun` says what the names stand for. */
 function linesByReason(entries: readonly Omission[], noun: string, isVerbose: boolean): string[] {
   const namesByReason = new Map<string, string[]>();
-  for (const { name, reason } of entries)
-    namesByReason.set(reason, [...(namesByReason.get(reason) ?? []), name]);
+  for (const { name, reason } of entries) namesByReason.getOrInsert(reason, []).push(name);
   return [...namesByReason].flatMap(([reason, names]) =>
     isVerbose || names.length === 1
       ? names.map((name) => `${name}: ${reason}`)

@@ -13,7 +13,7 @@ export class Limits {
   /** These two are keyed by the route and the key of the refusal. */
   private readonly refusals = new Map<string, Refusal & { readonly route: string }>();
   private readonly competed = new Set<string>();
-  private readonly writes = new Map<string, readonly string[]>();
+  private readonly writes = new Map<string, string[]>();
 
   /** Notes a refusal that the tests have provoked. */
   addRefusal(route: string, refusal: Refusal): void {
@@ -22,7 +22,7 @@ export class Limits {
 
   /** Notes the tables that a successful request writes. */
   addWrites(route: string, tables: readonly string[]): void {
-    this.writes.set(route, [...(this.writes.get(route) ?? []), ...tables]);
+    this.writes.getOrInsert(route, []).push(...tables);
   }
 
   learn({ competed = [] }: ProbeEnd): void {

@@ -41,9 +41,7 @@ const worlds = new WeakMap<readonly string[], CallLog>();
 
 /** Returns the log of the world in which a program runs. */
 export function callLogOf({ nodes }: Pick<Kernel, 'nodes'>): CallLog {
-  const log = worlds.get(nodes) ?? new CallLog();
-  worlds.set(nodes, log);
-  return log;
+  return worlds.getOrInsertComputed(nodes, () => new CallLog());
 }
 
 /** Returns the log of a world, or undefined while none of its programs is running. */

@@ -12,8 +12,6 @@ export class LogCollector implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, note: unknown): void {
     const { kind, text } = note as LogNote;
     if (kind !== 'log') return;
-    const lines = this.byNode.get(node);
-    if (lines === undefined) this.byNode.set(node, [text]);
-    else lines.push(text);
+    this.byNode.getOrInsert(node, []).push(text);
   }
 }

@@ -57,7 +57,5 @@ function digestIn(inputs: RecordedInputs, input: MachineInput): string {
   const value = inputs.valueOf(input);
   if (value === undefined) return '';
   if (typeof value === 'string') return digestOf(value);
-  const digest = contentDigests.get(value) ?? digestOf(value);
-  contentDigests.set(value, digest);
-  return digest;
+  return contentDigests.getOrInsertComputed(value, () => digestOf(value));
 }

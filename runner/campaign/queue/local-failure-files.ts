@@ -78,7 +78,7 @@ function failuresNeedingFiles(failures: readonly CampaignFailure[]): ReadonlySet
     const { property } = violation;
     if (deservesFiles(violation, before) && failure.files.trace === undefined) wanted.add(failure);
     failuresOf.set(property, before.failuresOf(property) + 1);
-    kindsOf.set(property, (kindsOf.get(property) ?? new Set()).add(signatureOf(violation)));
+    kindsOf.getOrInsert(property, new Set()).add(signatureOf(violation));
   }
   return wanted;
 }

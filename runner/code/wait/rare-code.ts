@@ -121,8 +121,7 @@ function rarityAmongInputs(
 ): (line: ExecutedLine) => number {
   const causes = new Map<string, Set<string>>();
   for (const { step, lines } of samples)
-    for (const key of new Set(lines.map(keyOf)))
-      causes.set(key, (causes.get(key) ?? new Set<string>()).add(step.cause));
+    for (const key of new Set(lines.map(keyOf))) causes.getOrInsert(key, new Set<string>()).add(step.cause);
   const all = new Set(samples.map(({ step }) => step.cause)).size;
   return (line) => Math.log((all + 1) / (causes.get(keyOf(line))?.size ?? 1));
 }

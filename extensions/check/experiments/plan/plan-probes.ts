@@ -86,7 +86,7 @@ export function kindsOf(steps: readonly RoutedStep[]): readonly RequestKind[] {
     if (changed.length === 0 && (changing.has(route) || READ.test(route))) continue;
     // Each Redis key is stored as a table of its own, so keys are left out of the grouping.
     const key = [route, ...new Set(changed.map((table) => table.replace(/ \d+:.*/s, '')))].join('\n');
-    kinds.set(key, [...(kinds.get(key) ?? []), step]);
+    kinds.getOrInsert(key, []).push(step);
   }
   return [...kinds.values()].map((all) => ({
     route: all[0]?.route ?? '',
@@ -258,8 +258,7 @@ const siblings = new WeakMap<RoutedStep, readonly StepRequest[]>();
 function withSiblings({ steps, survey }: SurveyedKind): readonly (readonly [number, Pairing])[] {
   if (survey.reads.length === 0) return [];
   return [...new Set([...steps.slice(0, 1), ...steps.slice(-1)])].flatMap((step, at) => {
-    const requests = siblings.get(step) ?? siblingsOf(step, step.before, survey);
-    siblings.set(step, requests);
+    const requests = siblings.getOrInsertComputed(step, () => siblingsOf(step, step.before, survey));
     return requests.map((request, rank): [number, Pairing] => [
       at + rank,
       { state: step, subjects: [step, { ...step, request }], isOfLatest: at > 0, needsCompetition: true },

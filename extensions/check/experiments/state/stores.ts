@@ -196,13 +196,7 @@ const expandRow = (row: Row): Row => expandJson(row) as Row;
 
 /** Compares two lists of rows as multisets. */
 function difference(before: readonly Row[], after: readonly Row[]): Pick<TableChange, 'removed' | 'added'> {
-  const unmatched = new Map<string, Row[]>();
-  for (const row of before) {
-    const text = JSON.stringify(row);
-    const equal = unmatched.get(text) ?? [];
-    equal.push(row);
-    unmatched.set(text, equal);
-  }
+  const unmatched = Map.groupBy(before, (row) => JSON.stringify(row));
   const added = after.filter((row) => unmatched.get(JSON.stringify(row))?.pop() === undefined);
   return { removed: [...unmatched.values()].flat(), added };
 }

@@ -143,8 +143,7 @@ export class Explorer implements RequestListener {
   }
 
   observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null {
-    const history = this.histories.get(workspace) ?? new History();
-    this.histories.set(workspace, history);
+    const history = this.histories.getOrInsertComputed(workspace, () => new History());
     const step = this.remember(history, observation);
     const { status, changed } = step;
     const route = routeNameOf(step);

@@ -67,10 +67,13 @@ export class RoutePairs {
   add(workspace: object, route: string, { reads, writes, appends = [] }: Footprint): void {
     const footprint = { reads, writes, appends };
     const key = JSON.stringify([route, footprint]);
-    const entry = this.surveyed.get(key) ?? { route, footprint, workspaces: new Set(), passes: new Set() };
-    this.surveyed.set(key, entry);
-    const number = this.numbers.get(workspace) ?? (this.workspaceCount += 1);
-    this.numbers.set(workspace, number);
+    const entry = this.surveyed.getOrInsertComputed(key, () => ({
+      route,
+      footprint,
+      workspaces: new Set(),
+      passes: new Set(),
+    }));
+    const number = this.numbers.getOrInsertComputed(workspace, () => (this.workspaceCount += 1));
     entry.workspaces.add(number);
     entry.passes.add(this.pass);
   }

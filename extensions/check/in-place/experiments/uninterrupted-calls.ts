@@ -32,6 +32,6 @@ export class UninterruptedCalls {
   }
 
   private add(route: string, reason: string): void {
-    this.reasons.set(route, (this.reasons.get(route) ?? new Set<string>()).add(reason));
+    this.reasons.getOrInsert(route, new Set<string>()).add(reason);
   }
 }

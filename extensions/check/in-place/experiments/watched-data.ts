@@ -46,9 +46,7 @@ export class WatchedData implements Observer {
   }
 
   addCopy(copy: DatabaseCopy): Promise<void> {
-    const adding = this.added.get(copy) ?? this.add(copy, copy.store);
-    this.added.set(copy, adding);
-    return adding;
+    return this.added.getOrInsertComputed(copy, () => this.add(copy, copy.store));
   }
 
   /** If the request enters an earlier transaction, the data are read again, as that transaction sees them. */

@@ -172,8 +172,7 @@ export class GapSurvey {
     const { pattern, client, hasResult, operation } = call;
     // The start and the end of a transaction without writes are no work.
     if (!this.isReady || (!hasResult && operation.reads.length + operation.writes.length === 0)) return;
-    const seen = this.seen.get(pattern) ?? new Sightings(call);
-    this.seen.set(pattern, seen);
+    const seen = this.seen.getOrInsertComputed(pattern, () => new Sightings(call));
     if (hasResult && !seen.sample.hasResult) seen.sample = call;
     seen.clients.add(client);
     seen.hasBeenEmpty ||= !hasResult;

@@ -5,7 +5,7 @@ const worlds = new WeakMap<readonly string[], Set<string>>();
 
 /** Records that a client has committed a write to this database. The record outlasts a restart. */
 export function recordCommittedWrite({ kernel, name }: RunningProgram): void {
-  worlds.set(kernel.nodes, (worlds.get(kernel.nodes) ?? new Set<string>()).add(name));
+  worlds.getOrInsert(kernel.nodes, new Set<string>()).add(name);
 }
 
 /** Whether a client has committed a write to this database since the run began. */

@@ -66,8 +66,7 @@ export class InvariantResults {
 
   /** Adds the confirmations so far to the count of the server's run. */
   record({ kernel }: RunningProgram): void {
-    const counts = confirmations.get(kernel.nodes) ?? new Map<string, number>();
-    confirmations.set(kernel.nodes, counts);
+    const counts = confirmations.getOrInsert(kernel.nodes, new Map<string, number>());
     for (const sentence of this.confirmed.splice(0)) counts.set(sentence, (counts.get(sentence) ?? 0) + 1);
   }
 }

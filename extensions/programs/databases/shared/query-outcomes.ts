@@ -19,8 +19,7 @@ export function recordQuery(
   problem: string | null,
   members: readonly string[] = [name],
 ): void {
-  const outcomes = worlds.get(kernel.nodes) ?? new Map<string, FailingQuery | null>();
-  worlds.set(kernel.nodes, outcomes);
+  const outcomes = worlds.getOrInsert(kernel.nodes, new Map<string, FailingQuery | null>());
   const key = JSON.stringify([members, purpose, query]);
   if (outcomes.get(key) !== null)
     outcomes.set(key, problem === null ? null : { purpose, node: name, problem });

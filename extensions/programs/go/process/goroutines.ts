@@ -83,8 +83,7 @@ export function describeGoroutines(shown: readonly Goroutine[], all = shown): re
   const groups = new Map<string, { readonly first: Goroutine; size: number }>();
   for (const goroutine of shown.toSorted((a, b) => b.waited - a.waited)) {
     const key = placeOf(goroutine) + formatTestLine(goroutine);
-    const group = groups.get(key) ?? { first: goroutine, size: 0 };
-    groups.set(key, group);
+    const group = groups.getOrInsert(key, { first: goroutine, size: 0 });
     group.size += 1;
   }
   const rank = (goroutine: Goroutine): number => Number(isSuspicious(goroutine));

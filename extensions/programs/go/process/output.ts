@@ -37,8 +37,10 @@ export class GoOutput {
 
   /** Takes the bytes of one write, which may end anywhere in a line or a character. */
   write(name: OutputStream, bytes: Uint8Array): void {
-    const stream = this.streams.get(name) ?? { decoder: new StringDecoder('utf8'), partial: '' };
-    this.streams.set(name, stream);
+    const stream = this.streams.getOrInsertComputed(name, () => ({
+      decoder: new StringDecoder('utf8'),
+      partial: '',
+    }));
     const lines = (stream.partial + stream.decoder.write(bytes)).split('\n');
     stream.partial = lines.pop() ?? '';
     for (const line of lines) this.handleLine(name, line);

@@ -187,7 +187,7 @@ function groupedLines(
   const groups = new Map<string, string[]>();
   for (const test of tests) {
     const remark = remarkOf(test);
-    if (remark !== undefined) groups.set(remark, [...(groups.get(remark) ?? []), test.name]);
+    if (remark !== undefined) groups.getOrInsert(remark, []).push(test.name);
   }
   return Array.from(
     groups,

@@ -98,9 +98,7 @@ export class TestTracker {
 
   /** Returns the test of a name, and adds it if it is new. */
   addTest(name: string): TrackedTest {
-    const test = this.tests.get(name) ?? new TrackedTest(name);
-    this.tests.set(name, test);
-    return test;
+    return this.tests.getOrInsertComputed(name, () => new TrackedTest(name));
   }
 
   record(test: TrackedTest, event: TestEventKind): void {

@@ -29,9 +29,7 @@ export function connectionAudit({ system: { names, servers } }: AuditedRun): Aud
   const unknownHosts = new Map<string, ObligationResult>();
   const targetOf = (from: NodeIndex, to: NodeIndex | null, port: number | string): Target => {
     const id = `the connection from ${names[from]} to ${to === null ? `localhost:${port}` : names[to]}`;
-    const target = targets.get(id) ?? { from, to, port, isReached: false, isRefused: false };
-    targets.set(id, target);
-    return target;
+    return targets.getOrInsert(id, { from, to, port, isReached: false, isRefused: false });
   };
   return {
     watches: [

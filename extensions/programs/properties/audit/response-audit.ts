@@ -45,14 +45,7 @@ export function responseAudit(run: AuditedRun): Audit {
 }
 
 function byKind(completed: readonly Completed[]): readonly (readonly Completed[])[] {
-  const groups = new Map<string, Completed[]>();
-  for (const each of completed) {
-    const kind = kindOf(each.request);
-    const group = groups.get(kind) ?? [];
-    groups.set(kind, group);
-    group.push(each);
-  }
-  return [...groups.values()];
+  return [...Map.groupBy(completed, ({ request }) => kindOf(request)).values()];
 }
 
 function expectedStatusOf({ request }: Operation): number | undefined {

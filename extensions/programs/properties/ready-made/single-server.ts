@@ -26,7 +26,7 @@ export function singleServer(
     },
     onSend(from, to, payload) {
       if (isSegment(payload) && payload.kind === 'syn')
-        callees.set(from, (callees.get(from) ?? new Set<NodeIndex>()).add(to));
+        callees.getOrInsert(from, new Set<NodeIndex>()).add(to);
     },
     onEnd() {
       const server = Array.from({ length: view.nodeCount }, (_, node) => view.name(node)).indexOf(host);

@@ -24,9 +24,7 @@ export class ClockJumps {
   }
 
   static of(view: WorldView<ProcessTypes>): ClockJumps {
-    const jumps = ofRuns.get(view) ?? new ClockJumps(view.maxClockJump ?? 0);
-    ofRuns.set(view, jumps);
-    return jumps;
+    return ofRuns.getOrInsertComputed(view, () => new ClockJumps(view.maxClockJump ?? 0));
   }
 
   /** Whether the run allows any jump. */

@@ -71,8 +71,7 @@ export class StrandedRequests {
     const places = new Map<number, readonly string[]>();
     for (const operation of strandedAmong(view, open)) {
       const { node, request } = operation;
-      const found = places.get(node) ?? placesOfWaiting(view, node);
-      places.set(node, found);
+      const found = places.getOrInsertComputed(node, () => placesOfWaiting(view, node));
       stranded.set(operation, { later, places: found });
       if (!hasFault) this.waitingKinds.add(kindOf(request));
     }

@@ -32,8 +32,7 @@ export class OpenApiDescription {
    * @throws {ProgramError} if the file cannot be read
    */
   open(file: string, from?: DescriptionNode): DescriptionNode {
-    const source = this.sources.get(file) ?? readSource(file, from);
-    this.sources.set(file, source);
+    const source = this.sources.getOrInsertComputed(file, () => readSource(file, from));
     return new DescriptionNode(this, source, [], source.value);
   }
 }

@@ -43,9 +43,7 @@ export class ObjectStore {
   }
 
   static of(state: StorageState): ObjectStore {
-    const objects = stores.get(state) ?? new ObjectStore(state);
-    stores.set(state, objects);
-    return objects;
+    return stores.getOrInsertComputed(state, () => new ObjectStore(state));
   }
 
   get(name: string): StoredObject | undefined {

@@ -74,8 +74,7 @@ export class TestTally {
   }
 
   private addFailure(run: TestRun, key: string): void {
-    const failure = this.failures.get(key) ?? { seeds: [], shown: run };
-    this.failures.set(key, failure);
+    const failure = this.failures.getOrInsert(key, { seeds: [], shown: run });
     this.failedSeeds.push(run.seed);
     failure.seeds.push(run.seed);
     if (run.lacks.length > 0) return;
