@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -12,15 +12,12 @@ const TESTS = [
 if (spawnSync('micromamba', ['--version']).error) {
   process.stdout.write('left out: micromamba, which installs them, is not on this machine\n');
 } else {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-servers-'));
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'lockstep-servers-'));
+  const folder = temporary.path;
   /** @param {string[]} args */
   const mamba = (...args) => execFileSync('micromamba', args, { stdio: 'inherit' });
-  try {
-    // If Lockstep runs as root, PostgreSQL runs as another user, which must be able to read this folder.
-    chmodSync(folder, 0o755);
-    mamba('create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'postgresql', 'valkey-server');
-    mamba('run', '-p', folder, 'npx', 'vitest', 'run', '--project', 'slow', ...TESTS);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  // If Lockstep runs as root, PostgreSQL runs as another user, which must be able to read this folder.
+  chmodSync(folder, 0o755);
+  mamba('create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'postgresql', 'valkey-server');
+  mamba('run', '-p', folder, 'npx', 'vitest', 'run', '--project', 'slow', ...TESTS);
 }

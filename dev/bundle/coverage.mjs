@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -45,23 +45,20 @@ export async function instrumentedSources(root, patched, probes) {
 async function loadInstrumenter(root) {
   const { build } = await import('esbuild');
   mkdirSync(join(root, 'build'), { recursive: true });
-  const folder = mkdtempSync(join(root, 'build', 'instrumenter-'));
-  try {
-    const outfile = join(folder, 'instrumenter.mjs');
-    await build({
-      stdin: {
-        contents: "export * from './instrument-system.ts'; export * from './probes.ts';",
-        resolveDir: join(root, 'runner/coverage'),
-      },
-      outfile,
-      bundle: true,
-      platform: 'node',
-      format: 'esm',
-      packages: 'external',
-      logLevel: 'silent',
-    });
-    return await import(pathToFileURL(outfile).href);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using temporary = mkdtempDisposableSync(join(root, 'build', 'instrumenter-'));
+  const folder = temporary.path;
+  const outfile = join(folder, 'instrumenter.mjs');
+  await build({
+    stdin: {
+      contents: "export * from './instrument-system.ts'; export * from './probes.ts';",
+      resolveDir: join(root, 'runner/coverage'),
+    },
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+    logLevel: 'silent',
+  });
+  return await import(pathToFileURL(outfile).href);
 }

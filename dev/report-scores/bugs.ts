@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { propertiesOf } from '../../runner/backend/mutant-catalogue.ts';
@@ -62,18 +62,15 @@ export function knownBugs(category: Category, { seed: order, seeds, only }: Sele
  * @throws {Error} if the patch does not apply, or changes a file outside `core/`
  */
 export function bugOfPatch(file: string, search: Pick<Bug, 'scenario' | 'seeds' | 'properties'>): Bug {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-patch-'));
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'lockstep-patch-'));
+  const folder = temporary.path;
   const apply = (...options: string[]): string =>
     execFileSync('git', ['apply', ...options, resolve(file)], { cwd: folder, encoding: 'utf8' });
-  try {
-    const paths = Array.from(apply('--numstat').matchAll(/^\d+\t\d+\t(.+)$/gm), ([, path = '']) => path);
-    const outside = paths.find((path) => !path.startsWith('core/'));
-    if (outside !== undefined) throw new Error(`${file} changes ${outside}, but only core/ can be patched`);
-    for (const path of paths) cpSync(join(ROOT, path), join(folder, path));
-    apply();
-    const sources = new Map(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
-    return { name: basename(file), sources, ...search };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  const paths = Array.from(apply('--numstat').matchAll(/^\d+\t\d+\t(.+)$/gm), ([, path = '']) => path);
+  const outside = paths.find((path) => !path.startsWith('core/'));
+  if (outside !== undefined) throw new Error(`${file} changes ${outside}, but only core/ can be patched`);
+  for (const path of paths) cpSync(join(ROOT, path), join(folder, path));
+  apply();
+  const sources = new Map(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
+  return { name: basename(file), sources, ...search };
 }

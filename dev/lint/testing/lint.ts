@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -50,7 +50,8 @@ function batchedLint(typeAware: boolean): (path: string, code: string) => Promis
 
 /** Lints the files in a temporary folder, with the repository's configuration. */
 function lint(files: ReadonlyMap<string, string>, typeAware: boolean): readonly Diagnostic[] {
-  const cwd = mkdtempSync(join(tmpdir(), 'lockstep-lint-'));
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'lockstep-lint-'));
+  const cwd = temporary.path;
   const project = {
     'config.mjs': `import config from './oxlint.config.js';
       export default { ...config, options: { ...config.options, typeAware: config.options.typeAware && ${typeAware} } };`,
@@ -59,29 +60,25 @@ function lint(files: ReadonlyMap<string, string>, typeAware: boolean): readonly 
       compilerOptions: { types: ['node'], composite: false, rootDir: '/' },
     }),
   };
-  try {
-    mkdirSync(join(cwd, 'dev'));
-    for (const name of ['node_modules', 'dev/lint', 'oxlint.config.js'])
-      symlinkSync(join(root, name), join(cwd, name));
-    for (const [file, text] of [...Object.entries(project), ...files]) {
-      mkdirSync(dirname(join(cwd, file)), { recursive: true });
-      writeFileSync(join(cwd, file), text);
-    }
-    const oxlint = ['node_modules/oxlint/bin/oxlint', '--config', 'config.mjs', '--format', 'json'];
-    const { stdout, stderr } = spawnSync(process.execPath, [...oxlint, ...files.keys()], {
-      cwd,
-      encoding: 'utf8',
-      maxBuffer: Infinity,
-    });
-    if (!stdout.startsWith('{')) throw new Error(stdout + stderr);
-    const report = JSON.parse(stdout) as { diagnostics: Diagnostic[]; number_of_files: number };
-    const general = report.diagnostics.find(({ filename }) => !files.has(filename));
-    if (general !== undefined) throw new Error(general.message);
-    if (report.number_of_files !== files.size) throw new Error('some files were not linted');
-    return report.diagnostics;
-  } finally {
-    rmSync(cwd, { recursive: true });
+  mkdirSync(join(cwd, 'dev'));
+  for (const name of ['node_modules', 'dev/lint', 'oxlint.config.js'])
+    symlinkSync(join(root, name), join(cwd, name));
+  for (const [file, text] of [...Object.entries(project), ...files]) {
+    mkdirSync(dirname(join(cwd, file)), { recursive: true });
+    writeFileSync(join(cwd, file), text);
   }
+  const oxlint = ['node_modules/oxlint/bin/oxlint', '--config', 'config.mjs', '--format', 'json'];
+  const { stdout, stderr } = spawnSync(process.execPath, [...oxlint, ...files.keys()], {
+    cwd,
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  if (!stdout.startsWith('{')) throw new Error(stdout + stderr);
+  const report = JSON.parse(stdout) as { diagnostics: Diagnostic[]; number_of_files: number };
+  const general = report.diagnostics.find(({ filename }) => !files.has(filename));
+  if (general !== undefined) throw new Error(general.message);
+  if (report.number_of_files !== files.size) throw new Error('some files were not linted');
+  return report.diagnostics;
 }
 
 /** Returns a diagnostic's rule id, such as `lockstep/exact-math`. ESLint's core rules have no prefix. */

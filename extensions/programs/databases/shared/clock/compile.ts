@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -77,17 +77,14 @@ export function sourceDigest(library: Library): string {
 
 /** Compiles a library with the installed compiler, and returns the shared object. */
 export function compileLibrary(library: Library, processor: Processor): Buffer {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-clock-'));
-  try {
-    const file = join(folder, 'library.so');
-    const sources = sourcesOf(library).filter((name) => name.endsWith('.c'));
-    const form = library === 'launcher' ? ['-static', '-fno-pie', '-no-pie'] : ['-shared', '-fPIC'];
-    const own = [...form, ...(UNWINDING[library] ?? []), `-DSOURCE="${sourceDigest(library)}"`, '-o', file];
-    execFileSync(COMPILERS[processor], [...OPTIONS, ...own, ...sources]);
-    return readFileSync(file);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'lockstep-clock-'));
+  const folder = temporary.path;
+  const file = join(folder, 'library.so');
+  const sources = sourcesOf(library).filter((name) => name.endsWith('.c'));
+  const form = library === 'launcher' ? ['-static', '-fno-pie', '-no-pie'] : ['-shared', '-fPIC'];
+  const own = [...form, ...(UNWINDING[library] ?? []), `-DSOURCE="${sourceDigest(library)}"`, '-o', file];
+  execFileSync(COMPILERS[processor], [...OPTIONS, ...own, ...sources]);
+  return readFileSync(file);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
