@@ -65,9 +65,12 @@ it('a member that stops while fetching a snapshot resumes the download, and then
   const reached = offsets.splice(0).at(-1);
   limit = Infinity;
   const again = await local.startStreaming('b', listMachine(), withLearner);
+  // Later writes lead to a newer snapshot, whose download would begin at its start.
+  await eventually(() => {
+    expect(offsets[0]).toBe(reached);
+  });
   await fill(a, 30, 60);
   await hasNumbers(again, 60);
-  expect(offsets[0]).toBe(reached);
   await again.stop();
   await hasNumbers(await local.startStreaming('b', listMachine(), withLearner), 60);
   expect(await readdir(local.path('b/machine'))).toHaveLength(1);
