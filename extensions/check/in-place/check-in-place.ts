@@ -117,12 +117,12 @@ async function runPasses(
     ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
     ...describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile).omissions,
   ];
-  // Only tests that succeed show that they have lacked nothing in the view, and have called all their routes.
-  const failed =
-    passes.hasSucceeded || cutShort !== undefined || isStopped()
-      ? []
-      : [`what the tests may have left out, because they have failed in every run: see ${logFile}`];
-  const lacking = passes.obstacles.map((text) => `what the tests may have left out, because ${text}`);
+  // Tests that fail may have left out any route, and a view cannot name everything that they have lacked.
+  const hasFailed = passes.hasAlwaysFailed && cutShort === undefined && !isStopped();
+  const lacking = [
+    ...(hasFailed ? [`they have failed in every run: see ${logFile}`] : []),
+    ...passes.obstacles,
+  ].map((text) => `what the tests may have left out, because ${text}`);
   return {
     system: '',
     source: 'in-place',
@@ -141,10 +141,13 @@ async function runPasses(
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
-    omissions: [...unproven, ...failed, ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY))],
+    omissions: [
+      ...unproven,
+      ...(passes.hasSucceeded ? [] : lacking),
+      ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
+    ],
     notes: [
       ...unproven,
-      ...failed,
       ...lacking,
       ...passes.notes,
       ...explorer.coverage.notes,

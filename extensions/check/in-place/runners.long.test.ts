@@ -253,22 +253,28 @@ it('follows postgres.js, and node-redis, which batches the commands of two reque
   for (const { calls } of findings) expect(calls.map(({ by }) => by).sort()).toEqual(['A', 'A', 'B', 'B']);
 });
 
-it.each([JEST, 'mocha shop.test.js'])(
-  'ends %s when it has finished, although a job keeps polling',
-  async (runner) => {
+it.each(
+  [JEST, 'mocha shop.test.js'].flatMap((runner) => [0, 1].map((failures) => [runner, failures] as const)),
+)(
+  'ends %s with its own exit code after %i failures, although a job keeps polling',
+  async (runner, failures) => {
     const directory = projectWith({
       'shop.test.js': `const { query } = require('./shop.cjs'), timers = require('node:timers');
       const poll = () => query('select 1').then(() => timers.setTimeout(poll, 500));
-      it('counts', () => require('./shop-test.cjs').withShop((post) => post('/visits')).then(poll));`,
+      it('counts', () => require('./shop-test.cjs').withShop((post) => post('/visits')).then(poll));
+      it('fails', () => require('node:assert').equal(${failures}, 0));`,
     });
     const result = await servers.check(
       directory,
-      `${runner}; exit 7`,
+      `${runner} || exit 7`,
       '--single-pass',
       '--max-silence',
       '1m',
     );
-    expect(result).toMatchObject({ complete: true, testRun: { exit: 'exit code 7' } });
+    expect(result).toMatchObject({
+      complete: failures === 0,
+      testRun: { exit: `exit code ${7 * failures}` },
+    });
   },
 );
 

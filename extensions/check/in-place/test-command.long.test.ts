@@ -162,13 +162,13 @@ it('completes in a final pass what the first has put off, although the requests 
   expect(passes()).toBe(3);
 });
 
-it('completes with tests that always fail, and whose number of requests varies', async () => {
+it('does not take tests that always fail for cut short, although their number of requests varies', async () => {
   const { next, options } = await passCounter();
   const directory = shopProject(`const pass = ${next};
     await withShop(async (post) => { for (let left = [5, 4, 6][pass - 1]; left > 0; left -= 1) await post('/visits'); });
     process.exit(1);`);
-  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35', ...options)).toMatchObject({
-    complete: true,
-    requests: 6,
-  });
+  const result = await servers.check(directory, 'node test.cjs', '--experiments', '35', ...options);
+  expect(result).toMatchObject({ complete: false, requests: 6, unchecked: [] });
+  expect(result.cutShort).toBeUndefined();
+  expect(result.notes).toContainEqual(expect.stringContaining('they have failed in every run'));
 });

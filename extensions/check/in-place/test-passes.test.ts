@@ -139,6 +139,7 @@ describe('the passes over the tests', () => {
     inVirtualTime(async () => {
       expect((await check(scripted([1], [1]))).omissions).toEqual([expect.stringContaining(FAILED)]);
       expect((await check(scripted([1], [1, SUCCEEDS]))).omissions).toEqual([]);
+      expect((await check(scripted([1], [1, { exit: null }]))).omissions).toEqual([]);
     }),
   );
 

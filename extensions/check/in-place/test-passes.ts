@@ -102,6 +102,13 @@ export class TestPasses {
     return this.passes.some(hasSucceeded);
   }
 
+  /** Whether the tests have failed in each pass. A script that Lockstep has ended because it was idle has not. */
+  get hasAlwaysFailed(): boolean {
+    return this.passes.every(
+      ({ exit, hasStalled, hasTimedOut }) => hasStalled || hasTimedOut || (exit ?? SUCCESS) !== SUCCESS,
+    );
+  }
+
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
   get canCatchUp(): boolean {
     const { passes } = this;
