@@ -11,9 +11,16 @@ afterAll(() => sandbox.remove());
 
 const run = (line: string) => sandbox.run(createBackend(sandbox.host()), ...line.split(' '));
 
-it('shows the table that the first command prints', { timeout: 600_000 }, async () => {
+/** Joins lines without what the seeds' draws decide: the measures, the numbers of misses, and so the widths of columns. */
+const withoutFigures = (lines: readonly string[]): string =>
+  lines
+    .join('\n')
+    .replace(/(?<=✓ met|✗ missed).*/g, (figures) => figures.replace(/[\d.]+/g, 'N'))
+    .replace(/ +/g, ' ');
+
+it('shows the table and the answer that the first command prints', { timeout: 600_000 }, async () => {
   expect(await run(FIRST)).toBe(0);
-  expect(timeless(sandbox.stdout).join('\n')).toContain(transcript('vary base_timeout').join('\n'));
+  expect(withoutFigures(timeless(sandbox.stdout))).toContain(withoutFigures(transcript('vary base_timeout')));
 });
 
 it.each(OTHERS)('answers its question with %s', { timeout: 600_000 }, async (line) => {

@@ -115,10 +115,12 @@ const event = async (page: Page): Promise<number> => {
 describe('the HTML report of a run in a browser', () => {
   it("tells a failover as a story, whose lines select their events, and marks it in the balancer's lane", async () => {
     const { page, errors } = await opened(['--scenario', 'ordinary-failover', '--seed', '2', '--report']);
-    await page.locator('.run-story button', { hasText: 'marked ctrl1 up' }).last().click();
-    expect(await page.locator('.details .did').innerText()).toContain('marks ctrl1 up');
+    const line = page.locator('.run-story button', { hasText: /marked ctrl\d up/ }).last();
+    const [, server] = /marked (ctrl\d) up/.exec(await line.innerText()) ?? [];
+    await line.click();
+    expect(await page.locator('.details .did').innerText()).toContain(`marks ${server} up`);
     expect(
-      await page.locator('[title*="marked ctrl1 up"], [aria-label*="marked ctrl1 up"]').count(),
+      await page.locator(`[title*="marked ${server} up"], [aria-label*="marked ${server} up"]`).count(),
     ).toBeGreaterThan(0);
     expect(errors).toEqual([]);
   });
@@ -207,8 +209,18 @@ describe('the HTML report of a run in a browser', () => {
   });
 
   it('explains a known bug of the controller cluster by its smallest run', async () => {
-    const argv = ['--mutant', 'vote-twice-same-term', '--seed', '1', '--shrink-for', '20s'];
-    const { page, errors } = await opened(argv);
+    const bug = ['--mutant', 'vote-twice-same-term'];
+    const search = '--seeds 1..60 --until-failure --properties vote-sound --no-shrink --jobs 1 --json';
+    const { failures } = JSON.parse(await printed([...bug, ...search.split(' ')])) as {
+      failures: { seed: number }[];
+    };
+    const { page, errors } = await opened([
+      ...bug,
+      '--seed',
+      String(failures[0]?.seed),
+      '--shrink-for',
+      '20s',
+    ]);
     expect(await page.locator('h1').innerText()).toMatch(/^ctrl\d votes twice in term \d+\.$/);
     // No term had two leaders, so the page must not cross out that promise.
     expect(await page.locator('.about').innerText()).toMatch(/^✗ Violated\svote-sound\s/);
