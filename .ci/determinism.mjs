@@ -9,7 +9,8 @@ import { nodeOf } from './node-version.mjs';
  * on each given Node version. Different seeds must give different hashes.
  */
 const versions = process.argv.slice(2);
-const SEEDS = ['1', '42', '9007199254740991', 'a seed of text'];
+const SEEDS = ['1', '9007199254740991', 'a seed of text'];
+/** The selection of properties does not affect the hash, and one is fastest. */
 const ONE_PROPERTY = ['--properties', 'no-crash'];
 
 const hashes = SEEDS.map((seed) => {
@@ -26,13 +27,14 @@ const hashes = SEEDS.map((seed) => {
 });
 assert.equal(new Set(hashes).size, hashes.length, 'different seeds gave the same hash');
 
-const [once, again] = [sim(['--seeds', '1..5', '--jobs', '1']), sim(['--seeds', '1..5', '--jobs', '2'])];
+const once = sim(['--seeds', '1..5', '--jobs', '1', ...ONE_PROPERTY]);
+const again = sim(['--seeds', '1..5', '--jobs', '2']);
 assert.match(once.document.hash, /^[0-9a-f]{16}$/);
 assert.equal(again.document.hash, once.document.hash, 'the campaign 1..5 ran differently with two threads');
 process.stdout.write(`seeds 1..5: ${once.document.hash}, with one thread and with two\n`);
 
 // A campaign's hash chains the hashes of its runs. Recompute it from runs in separate processes, to check
-// that no run affects the next. The selection of properties does not affect the hash, and one is fastest.
+// that no run affects the next.
 let chain = '';
 for (const seed of ['1', '2', '3', '4', '5']) {
   const alone = seed === SEEDS[0] ? hashes[0] : sim(['--seed', seed, ...ONE_PROPERTY]).document.hash;

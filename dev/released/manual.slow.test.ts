@@ -19,11 +19,14 @@ afterAll(() => {
 
 const wordsIn = (text: string): string[] => text.match(/\S+/g) ?? [];
 
+/** Matches the commands that have a stored document, or write the input of one. `installed.long.test.ts` runs all commands. */
+const WITH_DOCUMENT = / > |--shard /;
+
 describe("a command of the last release's manual", () => {
   testManualCommands((folder, ...argv) => {
     const [program, ...rest] = commandLine(...argv);
     return spawnSync(program, rest, { cwd: join(sandbox.directory, folder), encoding: 'utf8' });
-  });
+  }, WITH_DOCUMENT);
 });
 
 it('each command still has the options of its reference', () => {

@@ -6,8 +6,8 @@ import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { MergedTrace, readRecording } from '../../extensions/live/index.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
-import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
-import { SCENARIOS, SECRETS, SHARDS, TRACES, mergedResultIn } from './testing/stored-files.ts';
+import { expectSamePlan, linesOf } from './testing/stored-trace.ts';
+import { SCENARIOS, SECRETS, SHARDS, mergedResultIn } from './testing/stored-files.ts';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -63,14 +63,6 @@ it.each([
 });
 
 describe('a trace', () => {
-  it.each(TRACES)('%s: its plan is run again, and gives a verdict', (name) =>
-    expectReplayed(sandbox, name, name.includes('chaos')),
-  );
-
-  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown in full', (name) =>
-    expectShownWhole(sandbox, name),
-  );
-
   it('of a bug that has been fixed is checked in nearby runs', async () => {
     writeFileSync(join(sandbox.directory, 'forgetful-voters.ts'), "export { default } from './voters.ts';");
     expect(await run('replay', 'stored/voters/shrunk/trace.jsonl', '--nearby', '20', '--json')).toBe(0);

@@ -9,9 +9,14 @@ export type Lockstep = (folder: string, ...argv: string[]) => SpawnSyncReturns<s
 /** `PAGE: ARGUMENTS > DOCUMENT # EXIT CODE`. A command with a document also gets `--json`. */
 const LINE = /^(?<page>[\w-]+): (?<words>.*?)(?: > (?<document>\S+))? # (?<code>\d+)$/;
 
-/** Declares a test for each command of the last release's manual. Later ones read the files of earlier ones. */
-export function testManualCommands(lockstep: Lockstep): void {
-  const lines = releasedText('manual/commands.txt').trim().split('\n');
+/**
+ * Declares a test for each command of the last release's manual that matches `filter`. Later ones read the files of earlier ones.
+ */
+export function testManualCommands(lockstep: Lockstep, filter = /./): void {
+  const lines = releasedText('manual/commands.txt')
+    .trim()
+    .split('\n')
+    .filter((line) => filter.test(line));
   it.each(lines)('%s', (line) => {
     const { page, words = '', document, code } = LINE.exec(line)?.groups ?? {};
     const argv = [...words.split(' '), ...(document === undefined ? [] : ['--json'])];

@@ -99,7 +99,8 @@ export async function expectShownWhole(sandbox: Sandbox, trace: string): Promise
   const path = unpacked(sandbox, trace);
   const events = linesOf(sandbox, path).slice(1, -1) as { readonly t: number }[];
   expect(await run(sandbox, 'show', path, '--text')).toBe(0);
-  expect(events.filter(({ t }) => !sandbox.stdout.includes(shownTime(t)))).toEqual([]);
+  const shown = new Set(sandbox.stdout.match(/\d+:\d\d\.\d{6}/g));
+  expect(events.filter(({ t }) => !shown.has(shownTime(t)))).toEqual([]);
   expect(await run(sandbox, 'show', path)).toBe(0);
   for (const format of ['shiviz', 'perfetto', 'mermaid'])
     expect(await run(sandbox, 'show', path, '--export', format)).toBe(0);
