@@ -37,7 +37,8 @@ const SECONDS = {
   format: 4,
   test: 276,
   'slow tests simulation': 291,
-  'slow tests commands': 1278,
+  'slow tests commands': 700,
+  'slow tests documents': 400,
   'slow tests programs': 975,
   package: 134,
   determinism: 191,
@@ -179,12 +180,11 @@ const SLOW_TESTS = {
     'runner/',
     'gates/',
     'reports/',
-    'dev/documents/',
-    'dev/released/',
     'extensions/live/simulated/',
     'extensions/live/commands/',
     'extensions/programs/commands/',
   ],
+  documents: ['dev/documents/', 'dev/released/'],
 };
 
 /**
@@ -269,7 +269,12 @@ export const GATE = [
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
     debian: SERVERS,
-    tasks: () => [slowTests('simulation'), slowTests('commands'), slowTests(undefined)],
+    tasks: () => [
+      slowTests('simulation'),
+      slowTests('commands'),
+      slowTests('documents'),
+      slowTests(undefined),
+    ],
   },
   single('package', 'the tarball, installed and used in an empty project', 'node .ci/package.mjs'),
   single(
