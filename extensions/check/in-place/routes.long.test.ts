@@ -145,7 +145,7 @@ it.each([
       };
       const status = await board().catch(() => 500);
       client.release(status === 500);
-      response.sendStatus(status);
+      response.status(status).json({});
     });`,
     ['/board/1'],
   );
