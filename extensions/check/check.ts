@@ -24,14 +24,14 @@ import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
 import type { TestRecording } from './record/test-recording.ts';
-import { hasData, requestOf, stepsOf } from './recorded-steps.ts';
+import { dialogueOf, hasData, requestOf, stepsOf } from './recorded-steps.ts';
 import { checkSummary } from './report/check-summary.ts';
 import { checkThreads, loadChecked, localWorker } from './search/check-threads.ts';
 import { proveFindings } from './search/prove-findings.ts';
 import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
 import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
-import { knownSecrets } from '../../platform/secrets/secrets.ts';
+import { knownSecrets, noteCredentials } from '../../platform/secrets/secrets.ts';
 import { envFilesLoadedBy } from '../../platform/secrets/env-files.ts';
 
 /** The arguments of the `check` command. */
@@ -173,11 +173,13 @@ async function searched(
     const { dispatcher, results } = search;
     dispatcher.startsAt = recording?.requests.at(-1)?.time ?? 0;
     dispatcher.variables = withoutNodeEnv(recording?.variables ?? {});
+    search.dialogue = recording === null ? [] : dialogueOf(recording);
     // A recording without data is run as a flow.
     const steps =
       recording !== null && hasData(recording)
         ? stepsOf(recording)
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
+    for (const step of steps) noteCredentials(JSON.stringify(step.request), true);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     const leftOut = describeLeftOut(dispatcher, accepted, acceptFileOf(loaded.path));

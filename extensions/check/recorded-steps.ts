@@ -1,11 +1,20 @@
 import { cookiesSetBy } from './experiments/flow/logins.ts';
 import { SEQUENCES, changedBetween, statusOf } from './experiments/flow/step.ts';
-import type { Snapshot, Step, StepRequest, Tables } from './experiments/flow/step.ts';
+import type { Dialogue, Snapshot, Step, StepRequest, Tables } from './experiments/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
 
 /** Converts a recorded request into the form that experiments send. */
 export function requestOf({ method, path, headers, body }: RecordedRequest): StepRequest {
   return { method, path, headers, body: Buffer.from(body, 'base64').toString('latin1') };
+}
+
+/** Converts a recording into the texts of its requests and responses. */
+export function dialogueOf({ requests }: TestRecording): Dialogue {
+  return requests.map((recorded) => ({
+    request: JSON.stringify(requestOf(recorded)),
+    response:
+      JSON.stringify(recorded.response.headers) + Buffer.from(recorded.response.body, 'base64').toString(),
+  }));
 }
 
 /** Converts a recording into steps. Requests without a snapshot of the data are left out. */

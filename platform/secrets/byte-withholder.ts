@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { ClientStream } from './client-stream.ts';
-import { hideByPosition, knownSecrets, maskWhole } from './secrets.ts';
+import { hideSeen, knownSecrets, maskInput } from './secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { traceLine } from '../../sim/primitives/values/trace-line.ts';
@@ -47,7 +47,8 @@ const placeOf = ({ connection, to, at = 0 }: Packet, offset = 0): string =>
 function isSearchable(write: readonly Packet[], data: string): boolean {
   if (CONTROL.test(data) || !isUtf8(Buffer.from(data, 'latin1'))) return false;
   if (knownSecrets().masker.isHiddenIn(data)) return false;
-  return write.length === 1 || maskWhole(data) === write.map((each) => maskWhole(each.data)).join('');
+  const masked = (text: string): string => hideSeen(maskInput(text));
+  return write.length === 1 || masked(data) === write.map((each) => masked(each.data)).join('');
 }
 
 /**
@@ -69,7 +70,7 @@ export class ByteWithholder {
   /** Returns the next line of the trace without such bytes. */
   line(line: string): string {
     if (!line.includes('"connection":') || !line.includes('"data":')) return line;
-    this.hasSecrets ||= !knownSecrets().masker.isEmpty || hideByPosition(line) !== line;
+    this.hasSecrets ||= !knownSecrets().masker.isEmpty || hideSeen(line) !== line;
     if (!this.hasSecrets) return line;
     const event = fromPortable(JSON.parse(line) as Json) as {
       readonly message?: unknown;

@@ -19,9 +19,14 @@ const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:exa
 const SKIPPED =
   /^(?:\.(?!config$|env|secrets?$|devcontainer$).*|node_modules|vendor|dist|build|coverage|reports)$/;
 
+/** Matches the folders whose files do not last, or belong to others. */
+const NO_ORIGINS =
+  /^(?:\.(?:git|cache|next|nuxt|turbo|venv|yarn)|node_modules|vendor|dist|build|coverage|reports)$/;
+
 /** The limits of a search, which may begin in a home folder. */
 const MAX_FOLDERS = 1000;
 const MAX_DEPTH = 4;
+const MAX_DEPTH_OF_ORIGINS = 10;
 const MAX_FILE_BYTES = 1 << 20;
 
 /**
@@ -65,6 +70,7 @@ function filesBelow(
   root: string,
   maxDepth: number,
   isWanted: (name: string, path: string) => boolean,
+  skipped = SKIPPED,
 ): string[] {
   const files: string[] = [];
   const folders = [{ folder: root, depth: 0 }];
@@ -73,7 +79,7 @@ function filesBelow(
       const { name } = entry;
       if (!entry.isDirectory()) {
         if (isWanted(name, join(folder, name))) files.push(join(folder, name));
-      } else if (depth < maxDepth && folders.length < MAX_FOLDERS && !SKIPPED.test(name))
+      } else if (depth < maxDepth && folders.length < MAX_FOLDERS && !skipped.test(name))
         folders.push({ folder: join(folder, name), depth: depth + 1 });
     }
   return files;
@@ -108,6 +114,12 @@ export function envFilesLoadedBy(commands: string, folder: string): readonly str
 /** Returns the configuration files in and below a folder, as far as their paths show that. */
 export function settingsFilesIn(folder: string): readonly string[] {
   return filesBelow(folder, MAX_DEPTH, (_name, path) => isSettingsFile(path) && !isEnvFile(path));
+}
+
+/** Returns the files in and below a folder from which a credential may come. Source files, which CI has too, are first. */
+export function originsIn(folder: string): readonly string[] {
+  const files = filesBelow(folder, MAX_DEPTH_OF_ORIGINS, (name) => !name.endsWith('.log'), NO_ORIGINS);
+  return files.toSorted((a, b) => Number(SOURCE_FILE.test(b)) - Number(SOURCE_FILE.test(a)));
 }
 
 /** Returns the texts of the source files in and below a folder. */

@@ -202,3 +202,57 @@ it('traces the credentials of a request to any file or variable, from which anot
   const other = new KnownSecrets(known.folder, () => ({ PARTNER: ofShell }));
   expect(known.all().map(({ name }) => other.valueOf(name))).toEqual([ofShell, ofFile, ofLogin]);
 });
+
+it.each([
+  ['test/login.test.js', "await login('ann', 'open-sesame');"],
+  ['scripts/seed.sh', 'curl -u ann:open-sesame localhost'],
+  ['deep/a/b/c/d/users.csv', 'ann;open-sesame\r\n'],
+  ['cmd/main.go', 'const word = `open-sesame`'],
+])('traces a credential to %s, which no program has been seen to read', (path, text) => {
+  const known = secretsOf({ [path]: text });
+  known.addUsedIn('{"password":"open-sesame"}');
+  const [name = ''] = Object.keys(listed(known));
+  expect(name.split('@')[1]).toBe(path);
+  expect(new KnownSecrets(known.folder, () => ({})).valueOf(name)).toBe('open-sesame');
+  expect(secretsOf({}, { [name.split('@')[0]]: 'of-the-job' }).valueOf(name)).toBe('of-the-job');
+});
+
+it('traces no credential to what Lockstep has written, to a template or to the name of a node', () => {
+  const known = secretsOf({
+    'experiments/a.mjs': "// Written by `lockstep check`.\n'first-token'",
+    'regressions/a.yaml': 'token: first-token\nshrunkWith: {}',
+    'out/trace.jsonl': '{"schema":1,"lockstep":"0.6.0","token":"first-token"}',
+    '.env.example': 'A_KEY=other-token',
+    'ring.js': "'node-1'",
+  });
+  known.addRequests('{}', ['node-1']);
+  known.addUsedIn(JSON.stringify(['first-token', 'other-token', 'node-1'].map((token) => ({ token }))));
+  expect(listed(known)).toEqual({});
+});
+
+it('knows the credentials in the columns of a table that a program opens', () => {
+  const known = secretsOf({ 'data/a.csv': 'name,password\norder.created,open-sesame' });
+  known.addOpened(join(known.folder, 'data/a.csv'));
+  expect(known.seen.hide('order.created open-sesame')).toBe('order.created ***********');
+});
+
+it('keeps the secrets that runs have shown out of what digests depend on', () => {
+  const known = secretsOf({ 'a.js': "'open-sesame'" }, { PARTNER: 'other-token' });
+  known.addUsedIn('{"password":"open-sesame","token":"other-token"}');
+  expect(known.all()).toHaveLength(2);
+  expect(known.declaredMasker.isEmpty).toBe(true);
+});
+
+it('gives a login that is made from a known secret no name of its own', () => {
+  const known = secretsOf({}, { SHOP_TOKEN: 'open-sesame' });
+  const request = JSON.stringify({ authorization: `Basic ${btoa('ann:open-sesame')}` });
+  known.addRequests(request, []);
+  known.addUsedIn(request);
+  expect(listed(known)).toEqual({ SHOP_TOKEN: 'open-sesame' });
+});
+
+it('masks the value that it has given a marker', () => {
+  const known = secretsOf({ 'mail.conf': "MAIL_PASSWORD='with a space'" });
+  const value = known.valueOf('MAIL_PASSWORD@mail.conf');
+  expect(known.masker.mask(value, 'edges')).toBe('((secret:MAIL_PASSWORD@mail.conf))');
+});

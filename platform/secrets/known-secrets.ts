@@ -9,8 +9,10 @@ import {
   smallFile,
   sourcesIn,
 } from './env-files.ts';
+import { isLocator } from './locators.ts';
 import { Masker } from './markers.ts';
-import { credentialsIn, hideCredentials } from './positions.ts';
+import { Origins } from './origins.ts';
+import { hideCredentials } from './positions.ts';
 import {
   isCredentialName,
   looksGenerated,
@@ -21,7 +23,8 @@ import {
 } from './recognise.ts';
 import type { Part, Variables } from './recognise.ts';
 import type { Secret } from './secret-finder.ts';
-import { mayHoldSettings, parseSettings } from './settings-files.ts';
+import { SeenCredentials } from './seen-credentials.ts';
+import { isTable, mayHoldSettings, parseSettings } from './settings-files.ts';
 
 /** The environment, an env file or a configuration file. */
 interface Source {
@@ -35,6 +38,8 @@ interface Source {
 }
 
 const ENVIRONMENT = 'environment';
+/** The origin, in a marker, of a value that only the requests of the system have. */
+const REQUESTS = 'system.requests';
 const MAX_KEY_BYTES = 8192;
 /** Each secret slows all output down, and a file with more of them holds data. Their position still shows the others. */
 const MAX_SECRETS_OF_SETTINGS = 100;
@@ -61,8 +66,9 @@ function partsIn(variables: Variables, folder: string): readonly Part[] {
   return [...Object.entries(variables), ...contents].flatMap(([name, value]) => partsOf(name, value));
 }
 
-/** The secrets of one project: those of the environment, and those of its env files and configuration files. */
+/** The secrets of one project: those of the environment, and those of its files, and those that have served as credentials. */
 export class KnownSecrets {
+  readonly seen = new SeenCredentials();
   private readonly directory: string;
   private readonly environment: () => Readonly<Record<string, string | undefined>>;
   /** The variables of the env files by their path. */
@@ -76,18 +82,21 @@ export class KnownSecrets {
   /** The files that a search has found. */
   private readonly found = new Set<string>();
   private readonly searched = new Set<string>();
-  /** The files that the recorded tests have read. One counts as configuration once a credential is traced to it. */
-  private readonly possibleOrigins = new Set<string>();
-  /** The values that have served as credentials. In any source, they are secret whatever their name is. */
+  private readonly origins = new Origins();
+  /** The credentials that a later run needs. In any source, they are secret whatever their name is. */
   private readonly used = new Set<string>();
+  /** The names of those that are no variable and no setting, by their value. */
+  private readonly located = new Map<string, string>();
+  /** The values of the locators that have been looked up. */
+  private readonly ofLocators = new Map<string, string | undefined>();
   private ofEnvironment: Variables = {};
-  private cached: { masker?: Masker; values?: ReadonlyMap<string, string>; literals?: Map<string, boolean> } =
-    {};
+  private cached: { masker?: Masker; declared?: Masker; values?: ReadonlyMap<string, string> } = {};
 
   /** Begins with the environment and the env files in `directory` itself, which costs a run nothing that it would notice. */
   constructor(directory: string, environment: () => Readonly<Record<string, string | undefined>>) {
     this.directory = directory;
     this.environment = environment;
+    this.origins.addFolder(directory);
     this.addFound(envFilesIn(directory));
     this.readEnvironment();
   }
@@ -97,33 +106,63 @@ export class KnownSecrets {
     this.readEnvironment();
     if (this.searched.has(folder)) return;
     this.searched.add(folder);
+    this.origins.addFolder(folder);
     this.addFound(envFilesAround(folder));
     for (const file of settingsFilesIn(folder)) this.readSettings(file);
     this.cached = {};
   }
 
-  /** Adds a file that a program has opened, if it may hold settings. */
+  /** Adds a file that a program has opened. It may hold settings. */
   addOpened(file: string): void {
-    if (mayHoldSettings(file)) this.readSettings(file);
+    if (!file.includes('node_modules')) this.origins.addFile(file);
+    if (!mayHoldSettings(file) || this.settings.has(file)) return;
+    this.readSettings(file);
+    if (this.settings.get(file)?.some(({ isNamedSecret }) => isNamedSecret) !== true) return;
+    // Only the threads that make runs open it.
+    for (const { name, value } of this.all())
+      if (name.endsWith(`@${this.nameOf(file)}`)) this.seen.add(value);
   }
 
   /** Adds files from which a credential may have come. */
   addPossibleOrigins(files: readonly string[]): void {
-    for (const file of files.filter(mayHoldSettings)) this.possibleOrigins.add(file);
+    for (const file of files) this.origins.addFile(file);
+  }
+
+  /** Adds the requests of a system, as JSON. Loading it gives their credentials again, wherever it gets them from. */
+  addRequests(json: string, nodes: readonly string[]): void {
+    this.seen.addPublic(nodes);
+    this.seen.learn(json, true);
+    this.origins.addText(resolve(this.directory, REQUESTS), json);
+    this.ofLocators.clear();
   }
 
   /** Traces the credentials in a later run's input to their variables and files, so that markers can replace them. */
   addUsedIn(input: string): void {
-    const values = credentialsIn(input, (value) => this.isLiteral(value)).filter(
-      (value) => !this.used.has(value),
-    );
+    const values = this.seen.allIn(input).filter((value) => !this.used.has(value));
     if (values.length === 0) return;
     for (const value of values) this.used.add(value);
-    for (const file of this.possibleOrigins) {
-      const bytes = smallFile(file);
-      if (values.some((value) => bytes.includes(value))) this.readSettings(file);
+    if (this.sources().some(({ parts }) => parts.some(({ value }) => values.includes(value))))
+      delete this.cached.masker;
+    const { masker } = this;
+    for (const value of values) {
+      // A login or a token that is made from a secret follows that secret's rotation.
+      if (masker.mask(value, 'ellipses') !== value || this.isPublished(value)) continue;
+      const origin = this.origins.find(value);
+      if (origin === null) continue;
+      this.located.set(value, `${origin.locator}@${this.nameOf(origin.path)}`);
+      delete this.cached.masker;
     }
-    this.cached = {};
+  }
+
+  /** Whether a template, such as `.env.example`, has a value. */
+  isPublished(value: string): boolean {
+    return [...this.files, ...this.settings].some(
+      ([file, parts]) => isExampleFile(file) && parts.some((part) => part.value === value),
+    );
+  }
+
+  private nameOf(file: string): string {
+    return escapedPath(relative(this.directory, file));
   }
 
   private readSettings(file: string): void {
@@ -131,8 +170,11 @@ export class KnownSecrets {
     const parts = Object.entries(parseSettings(file, smallFile(file))).flatMap(([name, value]) =>
       partsOfSetting(name, value),
     );
-    this.settings.set(file, parts);
-    if (parts.some(({ isNamedSecret }) => isNamedSecret)) this.cached = {};
+    // No name finds a cell again after rows have been added, but a locator does.
+    this.settings.set(file, isTable(file) ? [] : parts);
+    if (isTable(file)) for (const { value } of secretsAmong(parts, ENVIRONMENT)) this.seen.add(value);
+    else if (parts.some(({ isNamedSecret, value }) => isNamedSecret || this.used.has(value)))
+      this.cached = {};
     else delete this.cached.values;
   }
 
@@ -195,7 +237,7 @@ export class KnownSecrets {
       ...[...this.settings]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([file, parts]) => ({
-          name: escapedPath(relative(this.directory, file)),
+          name: this.nameOf(file),
           parts,
           isExample: isExampleFile(file),
           isHidden: true,
@@ -206,10 +248,11 @@ export class KnownSecrets {
 
   /** Returns all secrets. A name is followed by its source, as in `API_KEY@.env.test`, if it is not enough to find the value. */
   all(): readonly Secret[] {
+    return [...this.ofSources(this.used), ...Array.from(this.located, ([value, name]) => ({ name, value }))];
+  }
+
+  private ofSources(used: ReadonlySet<string>): readonly Secret[] {
     const sources = this.sources();
-    const published = new Set(
-      sources.flatMap(({ isExample, parts }) => (isExample ? parts : [])).map(({ value }) => value),
-    );
     const valuesByName = new Map<string, Set<string>>();
     for (const { name, value } of sources.flatMap((each) =>
       each.isExample || each.isSettings ? [] : each.parts,
@@ -219,12 +262,12 @@ export class KnownSecrets {
       .filter(({ isExample }) => !isExample)
       .flatMap((source) =>
         secretsAmong(
-          source.parts.map((part) => (this.used.has(part.value) ? { ...part, isNamedSecret: true } : part)),
+          source.parts.map((part) => (used.has(part.value) ? { ...part, isNamedSecret: true } : part)),
           source.name === ENVIRONMENT || source.isSettings ? ENVIRONMENT : 'file',
         )
           .slice(0, source.isSettings ? MAX_SECRETS_OF_SETTINGS : Infinity)
-          .filter(({ value }) => !published.has(value))
-          .filter((part) => !this.isPublic(part))
+          .filter(({ value }) => !this.isPublished(value))
+          .filter((part) => used.has(part.value) || !this.isPublic(part))
           .map(({ name, value }) => ({
             name:
               inMarker(name) +
@@ -243,16 +286,9 @@ export class KnownSecrets {
     if (isWord) return texts.some((text) => new RegExp(`\\b${value}\\b`).test(text));
     const isCredentialIn = (text: string): boolean =>
       hideCredentials(text).split(value).length < text.split(value).length;
-    return this.isLiteral(value) && !texts.some(isCredentialIn);
-  }
-
-  /** Whether the source code has a value as a whole string. */
-  isLiteral(value: string): boolean {
-    const literals = (this.cached.literals ??= new Map());
     const isQuotedIn = (text: string): boolean =>
       ["'", '"', '`'].some((quote) => text.includes(quote + value + quote));
-    if (!literals.has(value)) literals.set(value, this.sourcesWith(value).some(isQuotedIn));
-    return literals.get(value) === true;
+    return texts.some(isQuotedIn) && !texts.some(isCredentialIn);
   }
 
   private sourcesWith(value: string): readonly string[] {
@@ -264,11 +300,16 @@ export class KnownSecrets {
     return (this.cached.masker ??= new Masker(this.all()));
   }
 
+  /** Knows only the secrets that every command knows, whatever its runs have shown. */
+  get declaredMasker(): Masker {
+    return (this.cached.declared ??= new Masker(this.ofSources(new Set())));
+  }
+
   /** Returns the current value for the name in a marker. If its source lacks it, any other may have it. */
   valueOf(name: string): string | undefined {
     const [plain = '', source = ENVIRONMENT] = name.split('@');
     const file = resolve(this.directory, unescapedPath(source));
-    if (source !== ENVIRONMENT && !this.files.has(file)) {
+    if (source !== ENVIRONMENT && !isLocator(plain) && !this.files.has(file)) {
       this.readSettings(file);
       if (this.settings.get(file)?.some((part) => inMarker(part.name) === plain) !== true) this.read(file);
     }
@@ -283,7 +324,21 @@ export class KnownSecrets {
         ),
     );
     const { values } = this.cached;
+    if (isLocator(plain) && !values.has(plain)) return this.locate(plain, file, name);
+    // A setting that a marker names is a secret, however ordinary it looks to a command that runs no program.
+    const setting = this.settings.has(file) ? values.get(name) : undefined;
+    if (setting !== undefined && this.used.size < this.used.add(setting).size) delete this.cached.masker;
     // A new password may have nothing to escape.
     return values.get(name) ?? values.get(plain) ?? values.get(plain.replace(/\.escaped$/, ''));
+  }
+
+  private locate(locator: string, file: string, name: string): string | undefined {
+    const value = this.ofLocators.getOrInsertComputed(locator, () => this.origins.valueOf(file, locator));
+    if (value !== undefined && !this.located.has(value)) {
+      this.used.add(value);
+      this.located.set(value, name);
+      delete this.cached.masker;
+    }
+    return value;
   }
 }

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { matchesRecorded } from '../../sim/runs/trace/withheld-bytes.ts';
-import { abbreviateGenerated, hideCredentials } from './positions.ts';
+import { abbreviateGenerated, credentialsIn, hideCredentials } from './positions.ts';
 
 const GENERATED = 'made4up7key1for3a9test';
 const POSITIONS = [
@@ -34,6 +34,7 @@ it.each(POSITIONS)('hides a generated or a readable value in %j, however often t
 it.each([
   'set-cookie: sid=VALUE; Path=/',
   'the header was Bearer VALUE',
+  'connecting to amqp://shop:VALUE@broker:5672',
   'fetching http://rates/latest?app_id=VALUE&base=USD',
   '["x-api-key","VALUE"]',
   '&quot;secret&quot;:&quot;VALUE&quot;',
@@ -54,9 +55,14 @@ it.each([
   expect(hideCredentials(text)).toBe(text);
 });
 
-it('leaves a public value only if it is readable', () => {
-  const text = `{"password":"open-sesame","token":"${GENERATED}"}`;
-  expect(hideCredentials(text, () => true)).toBe(text.replace(GENERATED, '*'.repeat(GENERATED.length)));
+it.each([
+  [`authorization: Bearer ${GENERATED}\r\n`, [GENERATED]],
+  ['user=ann&password=p%40ss-word', ['p@ss-word']],
+  [`the login Basic ${btoa('ann:sunshine')}`, [btoa('ann:sunshine'), 'sunshine']],
+  ['{"password":"a long phrase","token":"expired"}', ['a long phrase']],
+  [`{"token":"${GENERATED}…","credentials":"keys/shop.json","password":"wrong"}`, []],
+])('finds the whole credentials of the request %j', (text, values) => {
+  expect(credentialsIn(text, true)).toEqual(values);
 });
 
 it('keeps any JSON valid, and comparable with the original in a replay', () => {

@@ -1,14 +1,25 @@
-import { isCredentialName, isPlausible, looksRandom } from './recognise.ts';
+import { isUtf8 } from 'node:buffer';
+import {
+  decoded,
+  isCredentialName,
+  isPassword,
+  isPlausible,
+  looksRandom,
+  namesResource,
+} from './recognise.ts';
 
 /*
- * A credential of unknown origin is recognised by where it stands. Each of its characters becomes an asterisk, so that
+ * A credential is recognised by where it stands. Each of its characters becomes an asterisk, so that
  * JSON stays valid, and the offsets of a trace stay right. That cannot be undone, so it is only for output. A value has
  * no quote, backslash or space, and so the patterns work on a text at any depth of escaping.
  */
 
 /** Most texts have none of these, and need no further search. */
 const HINT =
-  /pass|pwd|secret|token|key|auth|cookie|credential|session|signature|bearer|_live_|gh[opsu]_|xox|akia|basic |[?&]\w+=/i;
+  /pass|pwd|secret|token|key|auth|cookie|credential|session|signature|bearer|_live_|gh[opsu]_|xox|akia|basic |[?&]\w+=|:\/\/[\w.-]*:[^\s/]+@/i;
+
+/** Whether a text may have a credential in any position. */
+export const mayNameCredential = (text: string): boolean => HINT.test(text);
 
 const NAME = String.raw`(?<![\w.-])(?<name>[\w.-]{3,80})`;
 const QUOTE = String.raw`(?:\\*["'\x60]|&quot;|&apos;|&#39;)`;
@@ -46,8 +57,12 @@ const WORDS = /^[a-z\d]{1,12}(?:[_-][a-z\d]{1,12})+$/;
 const AUTHORIZATION = pattern(
   String.raw`authorization${QUOTE}?[:,] ?${QUOTE}?[a-z-]+ (?<value>${WORD}{8,}|${WORD}{6,}(?=…))`,
 );
+const LOGIN = pattern(String.raw`://[\w.-]*:(?<value>(?:(?![/@])${CHARACTER})+)(?=@)`);
 const COOKIES = pattern(String.raw`cookie${QUOTE}?[:,] ?\[? ?${QUOTE}?(?<value>[^\r\n"'\\]+)`);
 const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()…]+[)…])`);
+
+/** In a request, a password is no message about a password, so it may be a word or have spaces. */
+const PASSWORD = pattern(String.raw`pass(?:word|wd|phrase)\\*": ?\\*"(?<value>[^"\\]+)(?=\\*")`);
 
 const MIN_MIXED_LENGTH = 20;
 /** The runs of one kind of character are shorter than this on average in a random text, and longer in a name. */
@@ -76,17 +91,18 @@ function mapValues(
   });
 }
 
-/** Replaces the values that stand where a credential does. `isPublic` is asked about those that do not look generated. */
-export function hideCredentials(text: string, isPublic: (value: string) => boolean = () => false): string {
+/** Replaces the values that stand where a credential does. */
+export function hideCredentials(text: string): string {
   if (!HINT.test(text)) return text;
-  const isPrivate = (value: string): boolean =>
-    seemsRandom(value) || (isPlausible(value) && !isPublic(value));
+  const isPrivate = (value: string): boolean => seemsRandom(value) || isPlausible(value);
   const hideNamed = (value: string, name = ''): string =>
     isCredentialName(name) && isPrivate(value) ? stars(value) : value;
   // A run cuts texts before they are masked, and too little may be left to look generated.
   const isGenerated = (value: string, isCut: boolean): boolean =>
     seemsRandom(value) || (isCut && isPlausible(value));
-  let hidden = mapValues(text, AUTHORIZATION, (value) => (isPrivate(value) ? stars(value) : value));
+  let hidden = text;
+  for (const at of [AUTHORIZATION, LOGIN])
+    hidden = mapValues(hidden, at, (value) => (isPrivate(value) ? stars(value) : value));
   for (const at of NAMED) hidden = mapValues(hidden, at, (value, { name }) => hideNamed(value, name));
   for (const at of GENERATED)
     hidden = mapValues(hidden, at, (value, { name = 'token' }, isCut) =>
@@ -110,15 +126,34 @@ export function hideCredentials(text: string, isPublic: (value: string) => boole
   });
 }
 
-/** Returns the values that {@link hideCredentials} would replace, and the secret half of each Basic login. */
-export function credentialsIn(text: string, isPublic: (value: string) => boolean): readonly string[] {
-  const values = Array.from(hideCredentials(text, isPublic).matchAll(/\*{6,}/g), ({ 0: { length }, index }) =>
-    text.slice(index, index + length),
-  );
+/** Returns a value as its owner knows it. A form has it URL-encoded, and a packet has one character for each byte. */
+function original(value: string): string {
+  const bytes = Buffer.from(value, 'latin1');
+  if (value.includes('%') && encodeURIComponent(decoded(value.toWellFormed())) === value)
+    return decoded(value);
+  return isUtf8(bytes) && bytes.toString('latin1') === value ? bytes.toString() : value;
+}
+
+/**
+ * Returns the whole values that {@link hideCredentials} replaces, and the secret half of each Basic login. `isRequest`
+ * says that the text has requests, and no responses.
+ */
+export function credentialsIn(text: string, isRequest = false): readonly string[] {
+  if (!HINT.test(text)) return [];
+  const hidden = hideCredentials(text);
+  const values = [...(hidden === text ? [] : hidden.matchAll(/\*{6,}/g))]
+    .filter(({ 0: { length }, index }) => !/^(?:…|\(\()/.test(text.slice(index + length, index + length + 2)))
+    .map(({ 0: { length }, index }) => text.slice(index, index + length));
   const logins = Array.from(text.matchAll(/\bBasic ([\w+/]+)/g), ([, login = '']) =>
-    Buffer.from(login, 'base64').toString().split(/:(.*)/s, 2),
-  ).map(([user = '', password = '']) => (password === '' ? user : password));
-  return [...new Set([...values, ...logins.filter(isPlausible)])];
+    Buffer.from(login, 'base64'),
+  )
+    .filter((login) => isUtf8(login) && login.includes(':'))
+    .map((login) => login.toString().split(/:(.*)/s, 2))
+    .map(([user = '', password = '']) => (password === '' ? user : password));
+  const passwords = Array.from(isRequest ? text.matchAll(PASSWORD) : [], ([, value = '']) => value);
+  return [...new Set([...values, ...[...logins, ...passwords].filter(isPassword)].map(original))].filter(
+    (value) => !/\*{6}|\(\(|…/.test(value) && !namesResource(value),
+  );
 }
 
 /**

@@ -47,7 +47,9 @@ const MIN_ITEM_LENGTH = 8;
 const PUBLIC_WORDS: ReadonlySet<string> = new Set(
   `admin changeit changeme database default development disabled docker dummy enabled example false guest local
   localhost lockstep mariadb minio minioadmin mongo mongodb mysql password placeholder postgres postgresql production
-  rabbitmq redis required secret server service staging system testing token undefined`.split(/\s+/),
+  rabbitmq redis required same-origin secret server service staging system testing token undefined`.split(
+    /\s+/,
+  ),
 );
 
 function isSecretName(name: string): boolean {
@@ -67,6 +69,17 @@ export function isPlausible(text: string): boolean {
     !PUBLIC_WORDS.has(text.toLowerCase())
   );
 }
+
+/** Whether a text that is sent as a password could be a real one. A short word would match other texts by chance. */
+export function isPassword(text: string): boolean {
+  return (
+    isPlausible(text) ||
+    (text.length >= MIN_ITEM_LENGTH && /^\p{L}/u.test(text) && !PUBLIC_WORDS.has(text.toLowerCase()))
+  );
+}
+
+/** Whether a text only says where a credential is, as the path of a key file and the URL of a token endpoint do. */
+export const namesResource = (text: string): boolean => KEY_FILE.test(text) || URL_START.test(text);
 
 /** Whether a secret gives itself away by its form, whatever its name is. */
 export const looksGenerated = (text: string): boolean => ISSUED.test(text) || looksRandom(text);
@@ -89,7 +102,8 @@ export function looksRandom(text: string): boolean {
   );
 }
 
-function decoded(text: string): string {
+/** Returns a text without its URL encoding, if that is valid. */
+export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

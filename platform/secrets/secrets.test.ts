@@ -78,3 +78,11 @@ it.each([(text: string) => text, (text: string) => Buffer.from(text)])(
     expect(digest(FIRST, 'db')).not.toBe(digest(FIRST, 'replica'));
   },
 );
+
+it('leaves a summary short enough to be read again, and without the secret at which it was cut', () => {
+  setSecret(SECOND);
+  const masked = (summary: string) =>
+    (parse(maskYaml(stringify({ summary }))) as { summary: string }).summary;
+  expect(masked(`${SECOND} `.repeat(20).trim())).toHaveLength(300);
+  expect(masked(`${'x'.repeat(293)}${SECOND}`.slice(0, 300))).not.toContain('another');
+});

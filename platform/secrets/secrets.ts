@@ -1,21 +1,40 @@
+import { parseDocument } from 'yaml';
+import { MAX_SUMMARY_LENGTH } from '../../sim/debugging/shrink/shrunk-title.ts';
 import { listOrText, maskLists, maskedList, withLists, withMaskedArrays } from './byte-lists.ts';
 import { mapJsonStrings } from './json-strings.ts';
 import { KnownSecrets } from './known-secrets.ts';
 import { MARKER_START, unmask, variablesNamedIn, withoutNames } from './markers.ts';
-import { hideCredentials } from './positions.ts';
+import { hideCredentials, mayNameCredential } from './positions.ts';
+import { shareCredentials } from './shared-credentials.ts';
 import { mapYamlStrings } from './yaml-strings.ts';
 
 /** The secrets of this thread. They belong to the process, as its terminal and its environment do. */
-let known: KnownSecrets | null = null;
+let known: { readonly secrets: KnownSecrets; readonly receive: () => void } | null = null;
+
+function secretsOf(directory: string, isNewCommand: boolean): NonNullable<typeof known> {
+  const secrets = new KnownSecrets(directory, () => process.env);
+  return { secrets, receive: shareCredentials(secrets.seen, isNewCommand) };
+}
 
 /** Returns the secrets that this thread knows, to which a caller adds the folders and files of the user's code. */
 export function knownSecrets(): KnownSecrets {
-  return (known ??= new KnownSecrets(process.cwd(), () => process.env));
+  return (known ??= secretsOf(process.cwd(), false)).secrets;
 }
 
 /** Forgets all secrets, and begins with those of the environment and of a command's folder. */
 export function useSecretsOf(directory: string): void {
-  known = new KnownSecrets(directory, () => process.env);
+  known = secretsOf(directory, true);
+}
+
+/** Returns the secrets, with the credentials that other threads have seen up to now. */
+function latestSecrets(): KnownSecrets {
+  known?.receive();
+  return knownSecrets();
+}
+
+/** Notes the credentials in a text, so that all later output hides them wherever they stand. */
+export function noteCredentials(text: string, isRequest = false): void {
+  knownSecrets().seen.learn(text, isRequest);
 }
 
 /** Replaces the known secrets in a text that has come out of a run, and the fragments that cutting it has left. */
@@ -23,14 +42,22 @@ function maskKnown(text: string): string {
   return knownSecrets().masker.mask(text, 'edges');
 }
 
-/** Hides what stands where a credential does, unless it is a readable literal of the source. That cannot be undone. */
+/** Hides what stands where a credential does, and notes it. The result depends on no earlier text, so a run may use it. */
 export function hideByPosition(text: string): string {
-  return hideCredentials(text, (value) => knownSecrets().isLiteral(value));
+  const hidden = hideCredentials(text);
+  if (hidden !== text) noteCredentials(text);
+  return hidden;
+}
+
+/** Hides each value that has stood where a credential does, in this text or in any before. That cannot be undone. */
+export function hideSeen(text: string): string {
+  const hidden = hideByPosition(text);
+  return latestSecrets().seen.hide(hidden);
 }
 
 /** Masks a text that is only shown. */
 export function maskText(text: string): string {
-  return hideByPosition(maskKnown(text));
+  return hideSeen(maskKnown(text));
 }
 
 /** Masks a value before a report cuts or folds it, after which neither a secret nor its name may be recognisable. */
@@ -40,7 +67,7 @@ export function maskWhole(text: string): string {
 
 /** Masks JSON or JSON Lines that are only shown or compared. */
 export function maskShownJson(json: string): string {
-  return hideByPosition(maskJson(json));
+  return hideSeen(knownSecrets().masker.isEmpty ? json : mapJson(json, maskKnown));
 }
 
 /** Replaces the secrets in a value that later runs take as input. Its other content must survive a rotation. */
@@ -48,10 +75,15 @@ export function maskInput(text: string): string {
   return knownSecrets().masker.mask(text, 'ellipses');
 }
 
-/** Replaces the known secrets in the strings and byte lists of JSON or JSON Lines, in a way that can be undone. */
-export function maskJson(json: string, mask = maskKnown): string {
-  if (knownSecrets().masker.isEmpty) return json;
+/** Applies a mask to the strings and byte lists of JSON or JSON Lines. */
+export function mapJson(json: string, mask: (text: string) => string): string {
   return withMaskedArrays(mapJsonStrings(json, mask, (rest) => maskLists(rest, mask)));
+}
+
+/** Replaces the secrets in JSON or JSON Lines that a later command reads, in a way that can be undone. */
+export function maskJson(json: string, mask = maskKnown): string {
+  latestSecrets().addUsedIn(json);
+  return knownSecrets().masker.isEmpty ? json : mapJson(json, mask);
 }
 
 /** Replaces the secrets in the strings of a value that JSON can hold. */
@@ -61,14 +93,27 @@ export function maskData(data: unknown): unknown {
 
 /** Replaces the secrets in a YAML file that later runs take as input. */
 export function maskYaml(yaml: string): string {
-  if (knownSecrets().masker.isEmpty) return yaml;
+  // Positions are recognised in JSON, which has no indentation and no folded lines.
+  latestSecrets().addUsedIn(
+    mayNameCredential(yaml) ? `${JSON.stringify(parseDocument(yaml))}\n${yaml}` : yaml,
+  );
+  if (knownSecrets().masker.isEmpty && knownSecrets().seen.count === 0) return yaml;
+  const mask = (text: string, key: unknown): string =>
+    key === 'summary' ? maskSummary(text) : maskInput(text);
   // The second pass is for comments.
-  return maskInput(mapYamlStrings(yaml, maskInput, (numbers) => maskedList(numbers, maskInput)));
+  return maskInput(mapYamlStrings(yaml, mask, (numbers) => maskedList(numbers, maskInput)));
+}
+
+/** Masks the summary of a scenario, which is only shown. It may have been cut, and markers must not make it too long. */
+function maskSummary(summary: string): string {
+  const masked =
+    summary.length < MAX_SUMMARY_LENGTH ? maskText(summary) : maskText(`${summary}…`).slice(0, -1);
+  return masked === summary ? summary : masked.slice(0, MAX_SUMMARY_LENGTH);
 }
 
 /** Removes the secrets from a text whose digest is stored, because a digest confirms the guess of a weak password. */
 export function withoutSecrets(text: string): string {
-  return withoutNames(maskInput(text));
+  return withoutNames(knownSecrets().declaredMasker.mask(text, 'ellipses'));
 }
 
 /** Replaces the secrets in an error that a test runner will print, and in its causes. Returns the same error. */
@@ -129,7 +174,9 @@ export function describeMissing(variables: readonly string[]): string | null {
 
 /** Says which variables a text still lacks after it has been unmasked. Returns null if it lacks none. */
 export function missingSecrets(unmasked: string): string | null {
-  return needs(variablesNamedIn(unmasked));
+  const [, origin] = /\(\(secret:KEY_\w+@([\w./-]+)/.exec(unmasked) ?? [];
+  const missing = needs(variablesNamedIn(unmasked));
+  return origin === undefined ? missing : `${missing}, or restore the value in ${origin}`;
 }
 
 function needs(names: readonly string[]): string | null {

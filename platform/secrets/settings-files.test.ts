@@ -12,7 +12,11 @@ it.each([
   ['a.yml', 'payments:\n  secret-key: k-1'],
   ['a.toml', '[payments]\nsecret_key = "k-1"'],
   ['a.ini', '[payments]\r\nSecret_Key = k-1\r\n'],
+  ['a.ini', '[payments]\rsecret_key\u00a0= k-1 ; The key.'],
+  ['a.yml', 'shop:\n\tpayments_secret_key: k-1'],
   ['a.js', "export default { paymentsSecretKey: 'k-1', port: process.env.PORT };"],
+  ['a.csv', 'Payments secret key\nk-1'],
+  ['a.CSV', 'Export\r\n\r\nnote;"Payments, secret key"\r\n;"k-1"\r\n'],
   ['payments/secret-key', 'k-1\n'],
 ])('reads a setting from %s: %j', (path, text) => {
   expect(parse(path, text)).toEqual({ PAYMENTS_SECRET_KEY: 'k-1' });
@@ -44,7 +48,7 @@ it('finds each string of any JSON or YAML, and fails on no text', () =>
         ['a.yaml', `${stringify({ data })}end: 1`],
       ])
         expect(Object.values(parse(path, written))).toEqual(expect.arrayContaining(Object.values(data)));
-      for (const path of ['a.json', 'a.ini', 'a.js']) expect(() => parse(path, text)).not.toThrow();
+      for (const path of ['a.json', 'a.ini', 'a.js', 'a.csv']) expect(() => parse(path, text)).not.toThrow();
     }),
     { seed: 1 },
   ));

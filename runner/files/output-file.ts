@@ -4,6 +4,7 @@ import {
   constants,
   mkdirSync,
   openSync,
+  readSync,
   renameSync,
   rmSync,
   statSync,
@@ -54,10 +55,12 @@ function maskFor(path: string): (text: string) => string {
  */
 export class OutputFile {
   private readonly path: string;
-  private readonly unfinished: string;
-  private readonly descriptor: number;
+  private unfinished: string;
+  private descriptor: number;
   private readonly mask: ((text: string) => string) | null;
   private buffered = '';
+  /** The sizes of the parts that have been written. Each has whole lines. */
+  private parts: number[] = [];
   /**
    * Whether the descriptor is closed. It must be closed only once, because another file may reuse its number.
    */
@@ -75,7 +78,7 @@ export class OutputFile {
     this.unfinished = `${path}.${process.pid}.tmp`;
     this.descriptor = attempt(path, [], () => {
       makeDirectory(dirname(path));
-      return openSync(this.unfinished, 'w', content === 'private' ? PRIVATE_MODE : undefined);
+      return openSync(this.unfinished, 'w+', content === 'private' ? PRIVATE_MODE : undefined);
     });
   }
 
@@ -104,14 +107,37 @@ export class OutputFile {
     rmSync(this.unfinished, { force: true });
   }
 
+  /** Changes what has been written to a file that is not private. `change` gets it in parts, and the first is number 0. */
+  protected rewrite(change: (lines: string, part: number) => string): void {
+    this.flush();
+    const { descriptor, unfinished, parts } = this;
+    attempt(this.path, [], () => {
+      this.descriptor = openSync(`${unfinished}.tmp`, 'w+');
+      [this.unfinished, this.parts] = [`${unfinished}.tmp`, []];
+    });
+    try {
+      let at = 0;
+      for (const [part, size] of parts.entries()) {
+        const bytes = Buffer.alloc(size);
+        at += readSync(descriptor, bytes, 0, size, at);
+        this.buffered = change(bytes.toString(), part);
+        this.flush();
+      }
+    } finally {
+      closeSync(descriptor);
+      rmSync(unfinished, { force: true });
+    }
+  }
+
   private close(): void {
     if (this.closed) return;
     this.closed = true;
     closeSync(this.descriptor);
   }
 
-  private flush(): void {
+  protected flush(): void {
     const bytes = Buffer.from(this.buffered);
+    this.parts.push(bytes.length);
     this.buffered = '';
     attempt(this.path, [], () => {
       for (let written = 0; written < bytes.length;) written += writeSync(this.descriptor, bytes, written);

@@ -1,4 +1,4 @@
-import { maskInput, maskJson, maskShownJson } from '../../platform/secrets/secrets.ts';
+import { knownSecrets, maskInput, maskJson, maskShownJson } from '../../platform/secrets/secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { digestOfLine, traceLine } from '../../sim/primitives/values/trace-line.ts';
@@ -14,7 +14,9 @@ const FOOTER = '{"verdict":';
 export class TraceOutput extends OutputFile {
   private readonly hasUserData: boolean;
   private readonly bytes: ByteWithholder;
-  private digests: { readonly plain: string; readonly masked: string } | null = null;
+  /** The header as the run has it and as it is written, and the number of credentials that were known then. */
+  private header: { readonly line: string; readonly masked: string; readonly credentials: number } | null =
+    null;
 
   /** A run of the built-in system has no data of the user's, so its many lines need no search. */
   constructor(path: string, vocabulary: Vocabulary = plainVocabulary, hasUserData = true) {
@@ -25,17 +27,27 @@ export class TraceOutput extends OutputFile {
 
   /** Adds the next line that a `TraceWriter` gives. */
   readonly line = (line: string): void => {
-    this.write(`${this.hasUserData ? this.masked(line) : line}\n`);
+    if (!this.hasUserData) return this.write(`${line}\n`);
+    if (this.header === null) {
+      const masked = maskedHeader(line);
+      this.write(`${masked}\n`);
+      this.flush();
+      this.header = { line, masked, credentials: knownSecrets().seen.count };
+    } else if (line.startsWith(FOOTER)) this.footer(maskShownJson(line), this.header);
+    else this.write(`${maskShownJson(this.bytes.line(line))}\n`);
   };
 
-  private masked(line: string): string {
-    if (this.digests === null) {
-      const header = maskJson(line, maskInput);
-      const masked = header === line ? line : traceLine(fromPortable(JSON.parse(header) as Json) as object);
-      this.digests = { plain: digestOfLine(line), masked: digestOfLine(masked) };
-      return masked;
-    }
-    const masked = maskShownJson(this.bytes.line(line));
-    return line.startsWith(FOOTER) ? masked.replace(this.digests.plain, this.digests.masked) : masked;
+  /** A value may appear before the event that shows it to be a credential, so all lines are then masked again. */
+  private footer(footer: string, { line, masked, credentials }: NonNullable<TraceOutput['header']>): void {
+    const { seen } = knownSecrets();
+    const isStale = seen.count > credentials;
+    const header = isStale ? maskedHeader(line) : masked;
+    if (isStale) this.rewrite((lines, part) => (part === 0 ? `${header}\n` : seen.hide(lines)));
+    this.write(`${footer.replace(digestOfLine(line), digestOfLine(header))}\n`);
   }
+}
+
+function maskedHeader(line: string): string {
+  const masked = maskJson(line, maskInput);
+  return masked === line ? line : traceLine(fromPortable(JSON.parse(masked) as Json) as object);
 }

@@ -5,6 +5,7 @@ import { CommandError } from '../host/command-error.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 import { ByteWithholder } from '../../platform/secrets/byte-withholder.ts';
+import { noteCredentials } from '../../platform/secrets/secrets.ts';
 
 /** Repeats the run that a trace's header describes, and compares each event with its line. */
 export async function replayAgainstTrace<T extends ProcessTypes>(
@@ -13,7 +14,7 @@ export async function replayAgainstTrace<T extends ProcessTypes>(
   yieldNow: YieldNow,
   beforeEvent?: (world: World<T>) => void,
 ): Promise<Pick<ReplayOutcome, 'divergence' | 'result'>> {
-  const { world, finish } = beginReplay(trace, spec);
+  const { world, finish } = beginReplay(trace, spec, noteCredentials);
   const step = world.step.bind(world);
   if (beforeEvent !== undefined) world.step = () => (beforeEvent(world), step());
   await inSlices(world, yieldNow, ({ events }) => events / trace.footer.events);

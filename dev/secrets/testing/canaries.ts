@@ -16,6 +16,16 @@ export const CANARIES = {
   shell: 'Pl9oK8iJ7uH6yG5tF4rD3eS2wA1q',
   /** In a key file that a program reads. No variable has it. */
   file: 'Ty6uJ7mI8kO9lP0nB5hG4vF3',
+  /** A readable password in a source file. */
+  password: 'Plum-harbor-velvet',
+  /** A UUID in a source file, which serves as a session. */
+  uuid: '7c9e6679-d425-40de-944b-e07fc1f90ae7',
+  /** In the source of a program, and in no request of the system. */
+  program: 'Hk2jL4mN6bV8cX1zQ3wE5rT7',
+  /** In a CSV file, whose columns have no name of a secret. */
+  table: 'Gd5fS3aP1oI9uY7tR2eW4qZ6',
+  /** In a file outside the project, which only `cat` reads. */
+  outside: 'Bv9cN7xM5zL3kJ1hG8fD6sA4',
 } as const;
 
 /** The length of the pieces that are searched for. A cut may leave a shorter one. */

@@ -1,11 +1,9 @@
 import { createHmac } from 'node:crypto';
-import {
-  knownSecrets,
-  maskInput,
-  maskJson,
-  missingSecrets,
-  unmaskJson,
-} from '../../../platform/secrets/secrets.ts';
+import { withLists } from '../../../platform/secrets/byte-lists.ts';
+import { mapJsonStrings } from '../../../platform/secrets/json-strings.ts';
+import { Masker, unmask } from '../../../platform/secrets/markers.ts';
+import type { Secret } from '../../../platform/secrets/secret-finder.ts';
+import { knownSecrets, mapJson, maskInput, missingSecrets } from '../../../platform/secrets/secrets.ts';
 import type { StepRequest } from './flow/step.ts';
 import type { ExperimentData } from './proof.ts';
 import { typeOf } from './state/redis-values.ts';
@@ -38,8 +36,8 @@ function mapHeaders(json: string, map: (header: string, body: string) => string)
   });
 }
 
-/** A replacer for `JSON.stringify`, which leaves out the dump of a Redis key that holds a secret. */
-function withoutSecretDumps(_key: string, row: unknown): unknown {
+/** Leaves out the dump of a Redis key that holds a secret. */
+function withoutSecretDump(row: unknown, mask: (text: string) => string): unknown {
   const { dump, expiresAt, value } = Object(row) as {
     dump?: unknown;
     expiresAt?: number | null;
@@ -47,23 +45,52 @@ function withoutSecretDumps(_key: string, row: unknown): unknown {
   };
   if (typeof dump !== 'string' || expiresAt === undefined || value === undefined) return row;
   const json = JSON.stringify(value);
-  return maskJson(json, maskInput) === json
+  return mapJson(json, mask) === json
     ? row
     : ({ type: typeOf(dump, value), expiresAt, value } satisfies RedisValueRow);
 }
 
-/** Replaces the secrets in an experiment, and the signatures of bodies, which a rotation would invalidate. */
-export function maskedExperiment(data: ExperimentData): unknown {
-  knownSecrets().addUsedIn(JSON.stringify(data));
-  const secrets = knownSecrets().all();
-  const unsigned = mapHeaders(JSON.stringify(data, withoutSecretDumps), (header, body) =>
+function withMarkers(
+  data: ExperimentData,
+  secrets: readonly Secret[],
+  mask: (text: string) => string,
+): string {
+  const json = JSON.stringify(data, (_key, row: unknown) => withoutSecretDump(row, mask));
+  const unsigned = mapHeaders(json, (header, body) =>
     header.replace(SIGNATURE, (signature) => {
       const form = signature.endsWith('=') ? 'hmac-base64' : 'hmac-hex';
       const signer = secrets.find(({ value }) => signatureOf(value, form, header, body) === signature);
       return signer === undefined ? signature : `((secret:${signer.name}:${form}))`;
     }),
   );
-  return JSON.parse(maskJson(unsigned, maskInput));
+  return mapJson(unsigned, mask);
+}
+
+function withValues(json: string, valueOf: (name: string) => string | undefined): string {
+  return mapHeaders(withLists(mapJsonStrings(json, (text) => unmask(text, valueOf))), (header, body) =>
+    header.replace(SIGNATURE_MARKER, (marker, name: string, form: string) => {
+      const secret = valueOf(name);
+      return secret === undefined ? marker : signatureOf(secret, form, header, body);
+    }),
+  );
+}
+
+/** Replaces the secrets in an experiment, and the signatures of bodies, which a rotation would invalidate. */
+export function maskedExperiment(data: ExperimentData): unknown {
+  knownSecrets().addUsedIn(JSON.stringify(data));
+  return JSON.parse(withMarkers(data, knownSecrets().all(), maskInput));
+}
+
+/** Replaces values in an experiment as a rotation would, also where they are encoded or have signed something. */
+export function withReplacements(
+  data: ExperimentData,
+  replacements: ReadonlyMap<string, string>,
+): ExperimentData {
+  const secrets = [...replacements.keys()].map((value, at) => ({ name: `replaced.${at}`, value }));
+  const masker = new Masker(secrets);
+  const byName = new Map(secrets.map(({ name, value }) => [name, replacements.get(value)]));
+  const masked = withMarkers(data, secrets, (text) => masker.mask(text, 'ellipses'));
+  return JSON.parse(withValues(masked, (name) => byName.get(name))) as ExperimentData;
 }
 
 /**
@@ -75,12 +102,7 @@ export function maskedExperiment(data: ExperimentData): unknown {
 export function unmaskedExperiment(data: unknown): unknown {
   const secrets = knownSecrets();
   secrets.addFolder(process.cwd());
-  const json = mapHeaders(unmaskJson(JSON.stringify(data ?? null)), (header, body) =>
-    header.replace(SIGNATURE_MARKER, (marker, name: string, form: string) => {
-      const secret = secrets.valueOf(name);
-      return secret === undefined ? marker : signatureOf(secret, form, header, body);
-    }),
-  );
+  const json = withValues(JSON.stringify(data ?? null), (name) => secrets.valueOf(name));
   secrets.addUsedIn(json);
   const unmasked: unknown = JSON.parse(json);
   const missing = missingSecrets(JSON.stringify({ ...(unmasked as object), variables: null }));

@@ -8,7 +8,7 @@ import type { Interrupt } from '../../../runner/host/interrupt.ts';
 import { explainViewErrors } from '../../programs/api/sandbox.ts';
 import { commandLine, lastLines } from '../record/command-output.ts';
 import type { Stall } from './command/damaged-processes.ts';
-import { openTestLog } from './command/test-log.ts';
+import { finishTestLog, openTestLog } from './command/test-log.ts';
 import { Refusal } from './databases/database-server.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
@@ -212,6 +212,7 @@ export class TestPasses {
       onOutput: openTestLog(resolve(host.directory, logFile)),
       onStall: (stall) => this.reportStall(stall),
     });
+    finishTestLog(resolve(host.directory, logFile));
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
     if (this.hasChangedOriginal || end.hasTimedOut) this.isRepeatable = false;

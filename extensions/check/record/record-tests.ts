@@ -68,10 +68,8 @@ export async function recordTests(
   const stopListening = host.onInterrupt(() => interrupt.abort());
   let log = '';
   const show = lineByLine((each) => host.progress.status(each));
-  const onOutput = (text: string): void => {
-    if (log.length < MAX_LOG_CHARS) log += text;
-    show(text);
-  };
+  /** The output during a request waits for its end, because it may have the request's credentials. */
+  let held = '';
 
   host.progress.notes([`Recording ${line}`]);
   try {
@@ -79,6 +77,13 @@ export async function recordTests(
       databases,
       { directory, variables },
       async ({ sandbox, env, collector, envFiles, filesRead, empty }) => {
+        const onOutput = (text: string): void => {
+          if (log.length < MAX_LOG_CHARS) log += text;
+          if (held.length < MAX_LOG_CHARS) held += text;
+          if (collector.isBusy) return;
+          show(held);
+          held = '';
+        };
         const options = (own: object): RunOptions => ({
           env: { ...inheritedEnv(), ...UNATTENDED, ...FRESH_TASKS, ...own, ...env },
           timeoutMs: TIMEOUT_MS,
@@ -108,6 +113,7 @@ export async function recordTests(
           outcome = await withService(service, sandbox, options(variables), runTests);
         }
         const requests = await collector.requests();
+        show(held);
         const notes = notesOn(requests, sandbox.ports().refused);
         if (outcome !== null && outcome.failure !== null)
           notes.push(...explainViewErrors(log).map((text) => `Note that ${text}.`));

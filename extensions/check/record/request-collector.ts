@@ -1,3 +1,4 @@
+import { noteCredentialsOf } from '../exchange-credentials.ts';
 import type { Socket } from 'node:net';
 import { readerOf } from '../experiments/state/stores.ts';
 import type { Snapshot, TestServer } from '../../programs/api/sandbox.ts';
@@ -60,6 +61,11 @@ export class RequestCollector implements RecorderApi {
     new Channel(agent, this).listen();
   }
 
+  /** Whether a request is in progress. Its credentials are not known before it ends. */
+  get isBusy(): boolean {
+    return this.open.size > 0;
+  }
+
   get hasRequests(): boolean {
     return this.ended.length > 0;
   }
@@ -98,6 +104,7 @@ export class RequestCollector implements RecorderApi {
   }
 
   end({ id, exchange }: Parameters<RecorderApi['end']>[0]): Promise<void> {
+    if (exchange !== null) noteCredentialsOf(exchange);
     return this.withSnapshots((after) => {
       const { line, begun } = this.open.get(id) ?? {};
       this.open.delete(id);

@@ -37,7 +37,7 @@ export interface TestRecording {
   readonly startedService: boolean;
   /** The variables that the tests have set for the service. Version 1 has none. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** The data files that the tests and the service have read, from which a request's credential may have come. */
+  /** The files that the tests and the service have read, from which a request's credential may have come. */
   readonly filesRead?: readonly string[];
   /** Why the tests may not have run to their end. */
   readonly cutShort?: string;

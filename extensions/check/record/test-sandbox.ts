@@ -1,7 +1,6 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { mayHoldSettings } from '../../../platform/secrets/settings-files.ts';
 import { readerOf } from '../experiments/state/stores.ts';
 import {
   Sandbox,
@@ -28,7 +27,7 @@ export interface TestSandbox {
   readonly collector: RequestCollector;
   /** Returns the paths of the env files that the processes have loaded. */
   envFiles(this: void): readonly string[];
-  /** Returns the paths of the files that they have read, and that may hold settings. */
+  /** Returns the paths of the files that they have read. */
   filesRead(this: void): readonly string[];
   /** The SQL servers that began without tables, by node name. */
   readonly empty: readonly string[];
@@ -106,7 +105,7 @@ export async function inTestSandbox<T>(
       env: { LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
       collector,
       envFiles: () => pathsIn(envFileList),
-      filesRead: () => pathsIn(fileList).filter(mayHoldSettings),
+      filesRead: () => pathsIn(fileList),
       empty,
     });
   } finally {

@@ -152,7 +152,7 @@ export class CheckWorker {
           await recorder.run((flow as Flow | undefined) ?? flowOfRequests(system.requests ?? {}));
         const endsAt = Math.ceil(lab.wallTime);
         await recorder.watchAftermath();
-        return { steps: recorder.steps, endsAt };
+        return { steps: recorder.steps, dialogue: recorder.dialogue, endsAt };
       }
       case 'background': {
         const opaque = serverNodes(this.loaded.system).filter(

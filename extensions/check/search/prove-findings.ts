@@ -13,6 +13,9 @@ import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-repor
 import { reported } from './results.ts';
 import type { Candidate } from './results.ts';
 import type { Search } from './search.ts';
+import { privateFilesOf, setAsideUnknown, withStandIns } from './unknown-credentials.ts';
+import { maskedExperiment } from '../experiments/masked-experiment.ts';
+import { recordingPathOf } from '../record/recording-file.ts';
 import { maskText } from '../../../platform/secrets/secrets.ts';
 
 /** The maximum number of examples of a finding that are tried in a fresh simulation. */
@@ -33,18 +36,15 @@ export interface ProofPaths {
  * first, and the ids of the others.
  */
 export async function proveFindings(
-  { dispatcher, results }: Search,
+  { dispatcher, results, dialogue }: Search,
   { system, out, keeps }: ProofPaths,
   host: Host,
 ): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
   const proven = new Map<CheckFinding, ReportedFinding & Pick<ProvenFinding, 'files'>>();
-  const prove = async ({ finding, probe }: Candidate, state: Snapshot): Promise<boolean> => {
-    const name = nameOf(maskText(finding.id));
-    const directory = joinPath(out, 'check', name);
-    const file = joinPath(directory, 'experiment.mjs');
+  const dataOf = ({ finding, probe }: Candidate, state: Snapshot): ExperimentData => {
     const { kind, subjects, instances = 1, timing, ignore, read, after, preceding } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
-    const data: ExperimentData = {
+    return {
       version: 2,
       finds: finding.kind,
       ...(finding.property !== undefined && { property: finding.property }),
@@ -63,6 +63,11 @@ export async function proveFindings(
         state: storedState(state),
       },
     };
+  };
+  const prove = async ({ finding, probe }: Candidate, data: ExperimentData): Promise<boolean> => {
+    const name = nameOf(maskText(finding.id));
+    const directory = joinPath(out, 'check', name);
+    const file = joinPath(directory, 'experiment.mjs');
     writeExperiment(file, system, data, host);
     const response = await dispatcher.run('proof', { file, directory }).catch((error: unknown) => {
       if (error instanceof CommandError && error.kind === 'interrupted') return null;
@@ -72,6 +77,11 @@ export async function proveFindings(
     if (proof === null) return false;
     const experiment = keeps ? joinPath(dirname(system), 'experiments', `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
+    for (const each of keeps ? privateFilesOf(maskedExperiment(data)) : [])
+      host.progress.notes([
+        `${experiment} needs a credential of your tests that no file of the project has.`,
+        `It is in ${each}, which git ignores: set the variables of that file in CI.`,
+      ]);
     proven.set(finding, {
       ...reported({ finding: proof.finding, probe }),
       id: finding.id,
@@ -79,12 +89,20 @@ export async function proveFindings(
     });
     return true;
   };
-  await dispatcher.inParallel(
-    results.major.map((examples) => async () => {
-      for (const example of examples.slice(0, MAX_ATTEMPTS))
-        for (const state of statesOf(example)) if (await prove(example, state)) return;
-    }),
-  );
+  const proveAll = (versionsOf: (data: ExperimentData) => readonly ExperimentData[]): Promise<void> =>
+    dispatcher.inParallel(
+      results.major
+        .filter((examples) => !examples.some(({ finding }) => proven.has(finding)))
+        .map((examples) => async () => {
+          for (const example of examples.slice(0, MAX_ATTEMPTS))
+            for (const state of statesOf(example))
+              for (const data of versionsOf(dataOf(example, state))) if (await prove(example, data)) return;
+        }),
+    );
+  await proveAll((data) => withStandIns(data, dialogue));
+  // What is set aside is a secret for all later experiments, so none that can do without it comes later.
+  const folder = dirname(recordingPathOf(system));
+  await proveAll((data) => (setAsideUnknown(data, dialogue, folder, host.directory) ? [data] : []));
   return results.conclude(({ finding }) => proven.get(finding));
 }
 

@@ -1,5 +1,5 @@
 import { formatStatus, isMeantToChange, isSuccess } from '../experiments/flow/step.ts';
-import type { Snapshot, Step } from '../experiments/flow/step.ts';
+import type { Dialogue, Snapshot, Step } from '../experiments/flow/step.ts';
 import type { ProbeEnd, Subject } from '../experiments/probes/probe.ts';
 import {
   PER_VARIANT,
@@ -53,6 +53,8 @@ export class Search {
   readonly dispatcher: Dispatcher;
   /** The tables that the service changes on its own, and what holds data and cannot be compared. */
   background: Tasks['background']['result'] = { tables: [], uncompared: [], unreadDatabases: [] };
+  /** What the tests or the flow have sent and received, which shows the tokens that the service has issued. */
+  dialogue: Dialogue = [];
   private readonly settings: SearchSettings;
   /** The probes that are left to the other shards. */
   private readonly ofOtherShards: PlannedProbe[] = [];
@@ -82,8 +84,13 @@ export class Search {
    * @throws {CommandError} of kind `system` if the service does not start, or the flow fails
    */
   async runFlow(requests: Tasks['flow']['given']['requests']): Promise<readonly Step[]> {
-    const { steps = [], endsAt = 0 } = expectDone(await this.dispatcher.run('flow', { requests })) ?? {};
+    const {
+      steps = [],
+      dialogue = [],
+      endsAt = 0,
+    } = expectDone(await this.dispatcher.run('flow', { requests })) ?? {};
     this.dispatcher.startsAt = endsAt;
+    this.dialogue = [...this.dialogue, ...dialogue];
     this.isRecorded = false;
     return steps;
   }

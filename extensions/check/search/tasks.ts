@@ -1,4 +1,4 @@
-import type { Snapshot, Step } from '../experiments/flow/step.ts';
+import type { Dialogue, Snapshot, Step } from '../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../experiments/probes/probe.ts';
 import type { Gap } from '../experiments/lab/gap.ts';
 import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
@@ -18,7 +18,11 @@ export interface Tasks {
    */
   readonly flow: {
     readonly given: { readonly requests: readonly Step['request'][] | null };
-    readonly result: { readonly steps: readonly Step[]; readonly endsAt: number };
+    readonly result: {
+      readonly steps: readonly Step[];
+      readonly dialogue: Dialogue;
+      readonly endsAt: number;
+    };
   };
   /** Finds the tables that change without requests, and names what holds data and cannot be compared. */
   readonly background: {

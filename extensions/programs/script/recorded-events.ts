@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { TRACE_SCHEMA, TraceWriter } from '../../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../../sim/index.ts';
-import { maskShownJson } from '../../../platform/secrets/secrets.ts';
+import { knownSecrets, maskShownJson } from '../../../platform/secrets/secrets.ts';
 import { ByteWithholder } from '../../../platform/secrets/byte-withholder.ts';
 import { programLabels } from '../runtime/labels/labels.ts';
 
@@ -39,11 +39,14 @@ export class RecordedEvents implements TraceSink {
       configuration: { system: 'script', place },
       codeDigest: 'unbundled',
     } as const;
+    const { seen } = knownSecrets();
+    seen.addPublic(this.events.map((event) => String(event['node'])));
     const bytes = new ByteWithholder((packet) => programLabels.message?.(packet));
     const writer = new TraceWriter(header, (line) => lines.push(maskShownJson(bytes.line(line))));
     for (const event of this.events) writer.event(event);
     writer.finish(result);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, `${lines.join('\n')}\n`);
+    // A value may appear before the event that shows it to be a credential.
+    writeFileSync(file, `${seen.hide(lines.join('\n'))}\n`);
   }
 }

@@ -2,7 +2,8 @@ import type { Violation } from '../../checks/property/violation.ts';
 
 /** The maximum lengths of the name and the summary in a scenario file. */
 const MAX_NAME_LENGTH = 60;
-const MAX_SUMMARY_LENGTH = 300;
+/** The length of the longest summary that a scenario file may have. */
+export const MAX_SUMMARY_LENGTH = 300;
 
 const MARK = '-shrunk';
 

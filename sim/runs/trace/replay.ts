@@ -48,14 +48,15 @@ export function replayTrace<T extends ProcessTypes>(
 /**
  * Sets up the replay of a trace, which is compared with it line by line. `specOf` builds the run from the
  * header's scenario, seed, plan and configuration. If that spec has a trace sink, the sink receives every
- * event too.
+ * event too. `onHidden` receives each line of which the trace has only a part.
  */
 export function beginReplay<T extends ProcessTypes>(
   trace: Trace,
   specOf: (header: TraceHeader) => RunSpec<T>,
+  onHidden?: (line: string) => void,
 ): ReplayInProgress<T> {
   const spec = specOf(trace.header);
-  const comparison = new TraceComparison(trace);
+  const comparison = new TraceComparison(trace, onHidden);
   const world = createWorld<T>({
     ...spec,
     trace: {
@@ -76,11 +77,13 @@ export function beginReplay<T extends ProcessTypes>(
 
 class TraceComparison {
   private readonly trace: Trace;
+  private readonly onHidden: ((line: string) => void) | undefined;
   private next = 0;
   private divergence: Divergence | null = null;
 
-  constructor(trace: Trace) {
+  constructor(trace: Trace, onHidden?: (line: string) => void) {
     this.trace = trace;
+    this.onHidden = onHidden;
     const { header, footer, headerDigest } = trace;
     if (footer.headerDigest !== headerDigest) {
       this.divergence = {
@@ -101,6 +104,7 @@ class TraceComparison {
     if (recorded === undefined) {
       this.divergence = { line, expected: 'the end of the run', seen: text };
     } else if (traceLine(recorded) !== text) {
+      this.onHidden?.(text);
       const seen = withheldLike(record, recorded);
       if (!matchesRecorded(traceLine(comparableFields(seen)), traceLine(comparableFields(recorded))))
         this.divergence = { line, expected: traceLine(recorded), seen: traceLine(seen) };

@@ -11,7 +11,7 @@ import { IDLE_TIME, MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
 import { cookiesSetBy } from './logins.ts';
 import { changedBetween, statusOf } from './step.ts';
-import type { Step, StepRequest } from './step.ts';
+import type { Dialogue, Step, StepRequest } from './step.ts';
 
 /**
  * The maximum number of webhooks after one request. A service and a mock can trigger each other without end.
@@ -24,6 +24,7 @@ const MAX_WEBHOOKS = 20;
  */
 export class FlowRecorder {
   readonly steps: Step[] = [];
+  readonly dialogue: Dialogue[number][] = [];
   private readonly lab: SimulatedLab;
 
   constructor(lab: SimulatedLab) {
@@ -74,6 +75,7 @@ export class FlowRecorder {
     experiment.send('A', request, 1, (whole) => (response = whole));
     const outcome = await experiment.outcome();
     const hasFailure = isFailure(outcome);
+    this.dialogue.push({ request: JSON.stringify(request), response: JSON.stringify(response) });
     this.steps.push({
       request,
       before,

@@ -19,6 +19,9 @@ export interface StepRequest {
   readonly login?: StepRequest | undefined;
 }
 
+/** The requests of a flow or a recording in their order, each with its response, as texts to search. */
+export type Dialogue = readonly { readonly request: string; readonly response: string }[];
+
 /** The rows of each table of one database or mock, as JSON. */
 export type Tables = Readonly<Record<string, string>>;
 

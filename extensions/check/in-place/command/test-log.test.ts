@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
-import { openTestLog } from './test-log.ts';
+import { finishTestLog, openTestLog } from './test-log.ts';
 
 function logWith(...texts: string[]) {
   const path = join(temporaryProject({ 'out/tests.log': 'old' }), 'out/tests.log');
@@ -24,4 +24,12 @@ it('continues after the tests have removed its folder', () => {
   rmSync(dirname(path), { recursive: true });
   write('two');
   expect(read()).toBe('(earlier output is missing)\ntwo');
+});
+
+it('hides a credential at the end that it has taken before its name was known', () => {
+  const path = join(temporaryProject({}), 'tests.log');
+  const write = openTestLog(path);
+  for (const text of ['trying log-word-1\n', 'password=log-word-1\n']) write(text);
+  finishTestLog(path);
+  expect(readFileSync(path, 'utf8')).toBe('trying **********\npassword=**********\n');
 });

@@ -1,7 +1,7 @@
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { writeFileWhole } from '../../../../runner/files/output-file.ts';
 import { CommandError, reasonOf } from '../../../../runner/host/command-error.ts';
-import { maskText } from '../../../../platform/secrets/secrets.ts';
+import { hideSeen, maskText } from '../../../../platform/secrets/secrets.ts';
 
 /** A log starts again at this size, so that a process that prints in a loop cannot fill the disk. */
 const MAX_CHARS = 50_000_000;
@@ -25,4 +25,11 @@ export function openTestLog(path: string, maxChars = MAX_CHARS): (text: string) 
       throw new CommandError('output', `cannot write ${path}: ${reasonOf(error)}`, { cause: error });
     }
   };
+}
+
+/** Hides the credentials that a log has from before the request that showed them to be such. */
+export function finishTestLog(path: string): void {
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const hidden = hideSeen(text);
+  if (hidden !== text) writeFileWhole(path, hidden, 'private');
 }

@@ -1,3 +1,4 @@
+import { noteCredentialsOf } from '../../exchange-credentials.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
@@ -113,7 +114,10 @@ export class RequestWatcher implements RequestHandler {
   async end({ id, exchange }: { readonly id: number; readonly exchange: Exchange | null }): Promise<void> {
     const { workspace, turn } = this;
     this.unwatched.delete(id);
-    if (exchange !== null) this.options.listener.untested.end(exchange);
+    if (exchange !== null) {
+      noteCredentialsOf(exchange);
+      this.options.listener.untested.end(exchange);
+    }
     try {
       if (turn?.id !== id) return;
       if (exchange === null) return this.abandon(turn);

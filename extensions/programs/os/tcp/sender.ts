@@ -1,8 +1,12 @@
+import { noteCredentials } from '../../../../platform/secrets/secrets.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { WINDOW_BYTES } from './receiver.ts';
 import { FRAME_BYTES } from './segment.ts';
+
+/** Matches the start of an HTTP request, and of a JSON body that is written after its headers. */
+const MAY_HAVE_CREDENTIALS = /^(?:[A-Z]{3,7} \/|\{")/;
 
 /** The part of a connection that the sender uses. */
 export interface SenderConnection {
@@ -102,6 +106,8 @@ export class Sender {
    */
   write(data: Buffer | string): boolean {
     let text = typeof data === 'string' ? data : data.toString('latin1');
+    // A campaign reports runs that it has not traced.
+    if (MAY_HAVE_CREDENTIALS.test(text)) noteCredentials(text.slice(0, FRAME_BYTES), text[0] !== '{');
     const last = this.parts.at(-1);
     if (last !== undefined && last.at >= this.sent) {
       // Data that has to wait is coalesced into one segment.

@@ -1,0 +1,96 @@
+import { hash } from 'node:crypto';
+import { looksGenerated } from './recognise.ts';
+
+/*
+ * A locator finds a credential again in a text of any format, such as source code, CSV or a shell script. It is also
+ * the name of a variable that can stand in for that text:
+ *
+ *   KEY_7C1_20_3FA    a digest of the word before the value, the value's length, and a digest of the value
+ *
+ * The value's digest survives edits of the text, and the word's survives a rotation. Both are too short to confirm the
+ * guess of a password.
+ */
+
+const LOCATOR = /^KEY_([\dA-F]{3})_(\d+)_([\dA-F]{3,})$/;
+const DIGITS = { word: 3, readable: 3, generated: 8 };
+
+/** The ways in which formats delimit a value. */
+const VALUES = [
+  /(?<=(["'`]))[^"'`\\\r\n]{6,}(?=\1)/g,
+  /(?<=")[^"\\\r\n]{6,}(?=")/g,
+  /[^\s"'`<>\\,;|]{6,}/g,
+  /[\w+/.~%-]{6,}(?:=+(?![\w+/]))?/g,
+  /[\w~%-]{6,}/g,
+  /(?<=[=:])[^\s"'`]{6,}/g,
+  /(?<=:)[^\s"'`@/]{6,}(?=@)/g,
+  /[^\r\n\t,;]{6,}/g,
+];
+
+interface Candidate {
+  readonly value: string;
+  /** Returns the digest of the word before the value, and of the way in which it is delimited. */
+  readonly context: () => string;
+}
+
+const digestOf = (text: string, digits: number): string =>
+  hash('sha256', text).slice(0, digits).toUpperCase();
+
+function candidatesIn(text: string): readonly Candidate[] {
+  return VALUES.flatMap((pattern, kind) =>
+    Array.from(text.matchAll(pattern), ({ 0: value, index }) => ({
+      value,
+      context: () =>
+        digestOf(
+          `${kind} ${text
+            .slice(Math.max(0, index - 80), index)
+            .match(/\w+/g)
+            ?.at(-1)}`,
+          DIGITS.word,
+        ),
+    })),
+  );
+}
+
+function soleValue(candidates: readonly Candidate[]): string | undefined {
+  const values = new Set(candidates.map(({ value }) => value));
+  return values.size === 1 ? candidates[0]?.value : undefined;
+}
+
+/** Whether the name in a marker is a locator. */
+export const isLocator = (name: string): boolean => LOCATOR.test(name);
+
+/** Returns the locator of a value in a text. Returns null if the text has it nowhere, or only within a longer word. */
+export function locatorOf(value: string, text: string): string | null {
+  if (!text.includes(value)) return null;
+  const candidates = candidatesIn(text).filter((each) => each.value.length === value.length);
+  const context = candidates.find((each) => each.value === value)?.context();
+  if (context === undefined) return null;
+  let digits = looksGenerated(value) ? DIGITS.generated : DIGITS.readable;
+  const isAlike = (other: Candidate): boolean =>
+    other.value !== value && digestOf(other.value, digits) === digestOf(value, digits);
+  while (candidates.some(isAlike)) digits += 1;
+  return `KEY_${context}_${value.length}_${digestOf(value, digits)}`;
+}
+
+/**
+ * Returns the value of a locator. `text` is the one that it was made for. The value may since have moved, also to one
+ * of the `others`, or have been replaced in its place.
+ */
+export function locate(locator: string, text: string, others: () => readonly string[]): string | undefined {
+  const [, context, length, digest = ''] = LOCATOR.exec(locator) ?? [];
+  const hasValue = ({ value }: Candidate): boolean =>
+    value.length === Number(length) && digestOf(value, digest.length) === digest;
+  const hasContext = (candidate: Candidate): boolean => candidate.context() === context;
+  const candidates = candidatesIn(text);
+  const alike = candidates.filter(hasValue);
+  return (
+    alike.find(hasContext)?.value ??
+    soleValue(alike) ??
+    soleValue(
+      others()
+        .flatMap((other) => candidatesIn(other).filter(hasValue))
+        .filter((each) => digest.length >= DIGITS.generated || hasContext(each)),
+    ) ??
+    soleValue(candidates.filter(hasContext))
+  );
+}
