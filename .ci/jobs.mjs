@@ -325,7 +325,7 @@ export const LONG = [
   {
     name: 'correct-changes',
     inputs: CLUSTER,
-    covers: 'each known correct change of core passes 20 default seeds without the conformance rules',
+    covers: 'each known correct change of core passes 20 default seeds',
     tasks: () => [longTestTask('correct changes', longTestFiles('correct-changes'))],
   },
   {

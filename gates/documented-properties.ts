@@ -39,7 +39,7 @@ export interface DocumentedPropertiesOptions {
   readonly runs?: number;
   /** Real-time limit for shrinking a failure, such as `30s`. Default: that of the command's `--shrink-for`. */
   readonly shrinkFor?: string;
-  /** Whether to check the conformance rules too, which fail for intended changes of the controller. Default: false. */
+  /** Changes no check. It is part of the name by which the gate finds its stored traces. */
   readonly conformance?: boolean;
   /** Whether each run ends with an acceptance phase, in which the cluster must work. Otherwise it ends quietly. Default: true. */
   readonly acceptance?: boolean;
@@ -85,11 +85,7 @@ export function documentedProperties(
   // The name identifies the gate's traces, so it depends only on what a stored trace has to share with it.
   const settings = JSON.stringify([plain, nodes ?? PLAIN_NODES, conformance]);
   const name = `documented-${createHash('sha256').update(settings).digest('hex').slice(0, 8)}`;
-  const cluster = documentedRuns(
-    { standard: { ...scenario, name }, plain: { ...plain, name } },
-    nodes,
-    conformance,
-  );
+  const cluster = documentedRuns({ standard: { ...scenario, name }, plain: { ...plain, name } }, nodes);
   const choices = { nodes: nodes ?? null, durationMicros: null, properties: null };
   const { notes, configurationDefect = [] } = findingsIn(scenario, choices);
   if (notes.length > 0) console.warn(notes.join('\n'));

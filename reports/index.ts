@@ -147,5 +147,4 @@ export { runVerdict } from './verdict/run-verdict.ts';
 export { campaignVerdict } from './verdict/campaign-verdict.ts';
 export { formatUndecided, outcomeLabel } from './verdict/verdict-texts.ts';
 export { completedOutcome } from './junit/verdict-case.ts';
-export { breaksRule, hasPromises } from './campaign/rule-failures.ts';
 export { withCauses } from './failure/missing-causes.ts';

@@ -55,20 +55,18 @@ chaos:
 # The four documented properties, and the others that nine in ten runs exercise.
 # prettier-ignore
 exercise: [
-  documented, lemma, conformance, leaderless-warning, join-validation, replication, one-answer-200,
-  accepts-work, recovers, serves, leader-stays, leader-changed, leader-fell, candidacy-repeated, partition-healed,
-  snapshot-installed, configuration-changed, learner-promoted, dynamic-threshold, active-sync, status-audit,
-  endpoint-exact, membership-events, leadership-events, events-are-changes, listed-members, wish-answered,
-  suspicion-refuted, world-fidelity,
-  writes-are-prompt, reads-are-prompt, catch-up-is-prompt, transfers-are-prompt, elections-are-prompt,
-  controllers-are-prompt, no-needless-messages, no-needless-saves, no-needless-timers, work-gets-done,
-  events-are-true, log-lines-are-true, responses-are-true, no-request-is-dropped,
+  documented, lemma, audit-reasons, searches-in-order, leaderless-warning, join-validation, replication,
+  one-answer-200, accepts-work, recovers, serves, leader-stays, leader-changed, leader-fell,
+  candidacy-repeated, partition-healed, snapshot-installed, configuration-changed, learner-promoted,
+  dynamic-threshold, active-sync, status-audit, endpoint-exact, membership-events, leadership-events,
+  events-are-changes, listed-members, wish-answered, suspicion-refuted, world-fidelity, writes-are-prompt,
+  reads-are-prompt, catch-up-is-prompt, transfers-are-prompt, elections-are-prompt, controllers-are-prompt,
+  no-needless-messages, no-needless-saves, no-needless-timers, work-gets-done, events-are-true,
+  log-lines-are-true, responses-are-true, no-request-is-dropped,
   not reads-by-lease, not truncation-discipline, not snapshot-sessions, not exactly-once,
-  not departed-are-left, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
-  not removed-members-are-silent, not transfers-when-caught-up, not obeys-timeout-now,
-  not lost-messages-are-sent-again, not changes-leave-a-quorum, not ready-reads-are-served,
-  not verdicts-are-informed, not founders-are-blank, not proposer-reports-to-itself,
-  not changes-are-not-forgotten, not evictions-count-voters, not views-leave-at-once,
-  not preferred-voters-are-watched, not catches-up, not newest-word,
-  not flapping-does-not-silence, not hands-over-to-preferred
+  not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
+  not removed-members-are-silent, not transfers-when-caught-up, not lost-messages-are-sent-again,
+  not changes-leave-a-quorum, not verdicts-are-informed, not founders-are-blank,
+  not proposer-reports-to-itself, not changes-are-not-forgotten, not evictions-count-voters, not catches-up,
+  not newest-word, not flapping-does-not-silence, not hands-over-to-preferred
   ]

@@ -62,18 +62,14 @@ chaos:
 # prettier-ignore
 exercise: [
   single-leader, status-convergence, leaderless-warning, join-validation, replication, several,
-  suspects-get-time, suspects-only-the-silent, the-dead-are-probed, newer-rumours-win,
-  probes-are-passed-on, seeds-are-remembered, serves, leader-changed, leader-fell, candidacy-repeated,
-  partition-healed, snapshot-installed, configuration-changed, learner-promoted, read-by-lease,
-  founding-agrees, searches-in-order, endpoint-exact, membership-events, events-are-changes,
-  listed-members, mode-events, listed-fields, wish-answered, suspicion-refuted, leaderless-warning-over,
-  world-fidelity,
-  not transfer-ends, not leader-returns, not truncation-discipline, not snapshot-sessions,
-  not exactly-once, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
-  not removed-members-are-silent, not transfers-when-caught-up, not obeys-timeout-now,
-  not lost-messages-are-sent-again, not ready-reads-are-served, not proposals-are-not-repeated,
-  not verdicts-are-informed, not refused-entries-are-known, not voters-are-marked,
-  not timers-meet-deadlines, not views-leave-at-once, not catches-up, not lists-are-right,
-  not nobody-offline-when-slow, not nobody-offline-when-calm, not newest-word,
-  not flapping-does-not-silence, not transfer-moves-leadership
+  newer-rumours-win, serves, leader-changed, leader-fell, candidacy-repeated, partition-healed,
+  snapshot-installed, configuration-changed, learner-promoted, read-by-lease, founding-agrees,
+  searches-in-order, endpoint-exact, membership-events, events-are-changes, listed-members, mode-events,
+  listed-fields, wish-answered, suspicion-refuted, leaderless-warning-over, world-fidelity,
+  not transfer-ends, not leader-returns, not truncation-discipline, not snapshot-sessions, not exactly-once,
+  not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
+  not removed-members-are-silent, not transfers-when-caught-up, not lost-messages-are-sent-again,
+  not verdicts-are-informed, not catches-up, not lists-are-right, not nobody-offline-when-slow,
+  not nobody-offline-when-calm, not newest-word, not flapping-does-not-silence,
+  not transfer-moves-leadership
   ]

@@ -19,8 +19,8 @@ properties: all
 # prettier-ignore
 exercise: [
   one-leader-per-term, vote-sound, elected-by-majority, votes-for-up-to-date, leader-completeness,
-  state-machine-safety, durable-quorum, departed-are-left, removal-is-final, promoted-when-caught-up,
-  configuration-discipline, vote-kept-until-committed, leader-returns, recovers, acknowledged-is-durable,
-  linearizable, answered, leader-changed, leader-fell, partition-healed, configuration-changed,
-  learner-promoted, restarted-blank, isolated-leader-asked, world-fidelity
+  state-machine-safety, durable-quorum, removal-is-final, promoted-when-caught-up, configuration-discipline,
+  vote-kept-until-committed, leader-returns, recovers, acknowledged-is-durable, linearizable, answered,
+  leader-changed, leader-fell, partition-healed, configuration-changed, learner-promoted, restarted-blank,
+  isolated-leader-asked, world-fidelity
   ]

@@ -72,7 +72,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),
       new Option(
         '--until-failure',
-        `a campaign that ends at the first failure, or some seeds later if that breaks only a conformance rule (default: --seeds ${DEFAULT_SEEDS})`,
+        `a campaign that ends at the first failure (default: --seeds ${DEFAULT_SEEDS})`,
       ),
       new Option(
         '--until-reached',

@@ -31,7 +31,7 @@ const command = new Command('score-reports')
     'files with the output of git diff, each with one bug in core/. Default: the known bugs',
   )
   .option('--scenario <name>', 'the scenario for the patches', 'chaos')
-  .option('--properties <selection>', 'the properties for the patches', 'not conformance')
+  .option('--properties <selection>', 'the properties for the patches', 'all')
   .option(
     '--seeds <range>',
     'the seeds that may find each bug. Default: 1..5 for a patch, and the stored scenario for a known bug',

@@ -1,4 +1,4 @@
-/** The known bugs that `documentedProperties` finds without the conformance rules. A change must not lose any of them. */
+/** The known bugs that `documentedProperties` finds. A change must not lose any of them. */
 export const DOCUMENTED_BUGS = [
   'accept-lower-term-append',
   'beats-too-seldom',

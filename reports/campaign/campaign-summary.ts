@@ -85,10 +85,6 @@ export interface CampaignSummary {
    * Default: false.
    */
   readonly untilFailure?: boolean;
-  /** The conformance rules that have been violated, if any. A summary shows their failures only if there are no others. */
-  readonly violatedRules?: readonly string[];
-  /** Set if those are all failures, and no run violates anything without the conformance rules. */
-  readonly breaksOnlyRules?: true;
   /** The path of the campaign's HTML report, if one was requested. */
   readonly page?: string;
 }

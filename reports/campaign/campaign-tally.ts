@@ -22,11 +22,7 @@ import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
 import { campaignResult } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
-import { breaksRule, hasPromises } from './rule-failures.ts';
 import { withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
-
-/** The number of seeds that `--until-failure` runs after the first that violates only a conformance rule. */
-const SEEDS_AFTER_RULE = 20;
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends CountedRun {
@@ -153,27 +149,6 @@ export class CampaignTally {
     return this.failed.count;
   }
 
-  /** Whether some runs have failed, and all of them violate only conformance rules, although more was checked. */
-  get breaksOnlyRules(): boolean {
-    const { properties } = this.frame;
-    const violated = this.failed.counts().map(([property]) => ({ property }));
-    return (
-      violated.length > 0 && violated.every((each) => breaksRule(each, properties)) && hasPromises(properties)
-    );
-  }
-
-  /** Whether `--until-failure` has its result. A conformance rule may hide a bug that a later seed shows. */
-  get hasFinalFailure(): boolean {
-    if (!this.breaksOnlyRules) return this.failures > 0;
-    const [first] = this.failed.kinds();
-    return this.frame.from + this.runs > Number(first?.first.seed) + SEEDS_AFTER_RULE;
-  }
-
-  /** Whether the summary would show this violation in place of all earlier ones. Call it before `add` counts the run. */
-  wouldShow(violation: Violation): boolean {
-    return this.failures === 0 || (this.breaksOnlyRules && !breaksRule(violation, this.frame.properties));
-  }
-
   /** The coverage that the runs so far have reached. */
   get coverage(): Coverage {
     return coverageOf(this.byProperty.results(this.frame));
@@ -241,9 +216,6 @@ export class CampaignTally {
     const seedsOfMax = this.seedsOfMax();
     const failures = this.failed.all();
     const violations = failures.map(({ violation }) => violation);
-    const rules = this.failed
-      .counts()
-      .flatMap(([property]) => (breaksRule({ property }, this.frame.properties) ? [property] : []));
     const checklist = checklistOf({
       infos: this.frame.properties,
       results: properties,
@@ -281,8 +253,6 @@ export class CampaignTally {
       preconditions: new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)])),
       failures,
       failed: this.failed.count,
-      ...(rules.length > 0 && { violatedRules: rules }),
-      ...(this.breaksOnlyRules && ({ breaksOnlyRules: true } as const)),
       measures,
       seedsOfMax,
       histograms: this.histograms(checklist),

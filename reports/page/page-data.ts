@@ -104,8 +104,6 @@ export interface PageViolation {
   readonly versions?: string;
   /** A hint for the fix. */
   readonly remedy?: string;
-  /** The description of a conformance rule's violation that came before this one. */
-  readonly brokenRule?: string;
   /** The clues, states and source lines, each kind under its label. */
   readonly evidence?: readonly Clue[];
 }

@@ -15,7 +15,7 @@ import { unwrapped } from '../terminal/columns.ts';
 import { responseLines } from '../terminal/response-lines.ts';
 import { formatSize } from '../terminal/run-tables.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
-import { formatBrokenRule, replayOf } from '../terminal/failure-summary.ts';
+import { replayOf } from '../terminal/failure-summary.ts';
 import { exemptionsOf, formatExemptionEvent } from '../text/exemption-texts.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
@@ -46,7 +46,6 @@ export interface PagedRun extends Pick<
   | 'counts'
   | 'features'
   | 'isRoutine'
-  | 'brokenRule'
   | 'nodes'
   | 'clientNodes'
   | 'nodeNoun'
@@ -137,10 +136,7 @@ function pageStepOf({ n, at, node, isDeadline, words, changes = [] }: ChainStep)
   return { event: n, at, node, isFault: node === null && isDeadline !== true, words, changes };
 }
 
-function violationOf(
-  { result, properties, brokenRule }: PagedRun,
-  chain: readonly ChainStep[],
-): PageViolation | null {
+function violationOf({ result, properties }: PagedRun, chain: readonly ChainStep[]): PageViolation | null {
   const { violation, waitingFor } = result;
   if (violation === null) return null;
   const { property, node, others, remedy: hint } = violation;
@@ -156,7 +152,6 @@ function violationOf(
     event: chain.find(({ isDeadline }) => isDeadline)?.n ?? violation.event,
     waitingFor,
     ...(hint !== undefined && { remedy: hint }),
-    ...(brokenRule !== undefined && { brokenRule: formatBrokenRule(brokenRule) }),
     evidence: cluesOf(violation, chain),
   };
 }

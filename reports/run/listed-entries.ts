@@ -6,7 +6,7 @@ export interface ListedEntry {
   readonly requirements: readonly string[];
   /** A property's kind: `always`, `eventually` or `sometimes`. */
   readonly kind?: string;
-  /** A property's tier, if it declares one: `documented`, `guarantee`, `lemma` or `conformance`. */
+  /** A property's tier, if it declares one: `documented`, `guarantee` or `lemma`. */
   readonly tier?: string;
 }
 

@@ -1,11 +1,4 @@
-import type {
-  FaultPlan,
-  PropertyInfo,
-  ReportText,
-  RunAccount,
-  RunResult,
-  Violation,
-} from '../../sim/index.ts';
+import type { FaultPlan, PropertyInfo, ReportText, RunAccount, RunResult } from '../../sim/index.ts';
 import type { RunEvidence } from '../campaign/evidence.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Seed } from '../seed.ts';
@@ -32,10 +25,6 @@ export interface RunReport extends RunEvidence {
   /** The metadata of the checked properties. A property in `result` may be missing here. */
   readonly properties: readonly PropertyInfo[];
   readonly result: RunResult;
-  /** Set if the violation is that of a conformance rule, and the run violates nothing without those rules. */
-  readonly breaksOnlyRules?: true;
-  /** The violation of a conformance rule that came before this one, and often is its cause. */
-  readonly brokenRule?: Violation;
   /** The run's wall-clock time in milliseconds. */
   readonly realMs: number;
   /** The command that repeats the run, or null if it can only be replayed from its trace. */

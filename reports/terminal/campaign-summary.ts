@@ -21,7 +21,7 @@ import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
 import { exemptionLines } from './exemption-lines.ts';
-import { onlyRulesLines, optionalLine } from './failure-summary.ts';
+import { optionalLine } from './failure-summary.ts';
 import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
@@ -149,10 +149,7 @@ function summaryWith(
     summary,
     has('service') ? formatExpectedService : formatExpectedServiceBriefly,
   );
-  const promises = summary.failures.filter(
-    ({ violation }) => summary.violatedRules?.includes(violation.property) !== true,
-  );
-  const clearest = clearestFailure(promises) ?? clearestFailure(summary.failures);
+  const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? [], campaignVerdict(summary));
   const verdict = wrapAtCommas(campaignVerdictLine(summary, paint));
@@ -319,7 +316,7 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
 function failureLines(
   { verdict, linesAbove }: { readonly verdict: readonly string[]; readonly linesAbove: number },
   { seed, violation, files, chain = [], shrunk }: CampaignFailure,
-  { sentences, breaksOnlyRules, seeds }: CampaignSummary,
+  { sentences }: CampaignSummary,
   rerun: Rerun,
   paint: Paint,
 ): string[] {
@@ -328,12 +325,7 @@ function failureLines(
   const sentence = sentences.get(violation.property);
   const { trace } = smallest;
   const replay = shrunk?.replay ?? (trace === undefined ? undefined : replayRunCommand(trace, rerun));
-  const head = [
-    ...verdict,
-    '',
-    ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`),
-    ...(breaksOnlyRules === true ? onlyRulesLines(seeds.done) : []),
-  ];
+  const head = [...verdict, '', ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`)];
   const foot = summaryFacts(
     [
       ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],

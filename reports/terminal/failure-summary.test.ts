@@ -20,14 +20,14 @@ describe('the summary of a failed run', () => {
 
   it.each([
     ['one-leader-per-term', '  ✗ single leader'],
-    ['timers-as-configured', '  ✗ timers-as-configured  supports "single leader"'],
+    ['votes-count-once', '  ✗ votes-count-once  supports "single leader"'],
     ['catches-up', '  ✗ catches-up'],
   ])('crosses out a promise only for its own property (violated: %s)', (property, cross) => {
-    const infos = ['one-leader-per-term', 'timers-as-configured', 'catches-up'].map(
+    const infos = ['one-leader-per-term', 'votes-count-once', 'catches-up'].map(
       (id) => ({ id, sentence: '', requirements: [], kind: 'always' }) as const,
     );
     const properties = withHeadlines(infos, [
-      { title: 'single leader', property: 'one-leader-per-term', related: ['timers-as-configured'] },
+      { title: 'single leader', property: 'one-leader-per-term', related: ['votes-count-once'] },
     ]);
     const result = { ...violatedReport.result, violation: { ...sampleViolation, property } };
     const lines = failureSummary({ ...violatedReport, properties, result }, context, plainPaint);

@@ -1,12 +1,10 @@
-import { formatOnlyRules } from '../campaign/rule-failures.ts';
 import type { Violation } from '../../sim/index.ts';
-import { moment } from '../../sim/format/text/number-format.ts';
 import { formatSupport } from '../checklist/checklist-entries.ts';
 import { crossOf } from '../checklist/checklist.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
-import { formatHeading, wrapped } from './columns.ts';
+import { formatHeading } from './columns.ts';
 import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { summaryFacts } from './summary-facts.ts';
@@ -50,28 +48,11 @@ export function failureSummary(
 }
 
 /** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */
-export function failedHeadline(violation: Violation, report: RunReport, paint: Paint): string[] {
-  const { properties, breaksOnlyRules, brokenRule } = report;
-  const rule =
-    brokenRule === undefined ? [] : wrapped(formatBrokenRule(brokenRule), 76).map((line) => `  ${line}`);
+export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
   if (properties.every((info) => info.headline === undefined && info.uncheckedHeadlines === undefined))
-    return rule;
+    return [];
   const { title, supports } = crossOf(violation, properties);
-  return [
-    `  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`,
-    ...(breaksOnlyRules === true ? onlyRulesLines(1) : []),
-    ...rule,
-  ];
-}
-
-/** Describes the violation of a conformance rule that came before the reported one. */
-export function formatBrokenRule({ property, atMicros, message }: Violation): string {
-  return `The conformance rule ${property} failed first, at ${moment(atMicros)}: ${message}`;
-}
-
-/** Returns the lines below a heading that say that these runs violate only conformance rules. */
-export function onlyRulesLines(runs: number): string[] {
-  return wrapped(formatOnlyRules(runs), 76).map((line) => `  ${line}`);
+  return [`  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`];
 }
 
 /** The command that replays a trace, where there is one. */

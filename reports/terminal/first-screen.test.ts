@@ -143,16 +143,6 @@ it("shows the lines that have read the state beside a conflict, but no Go progra
   expect(text.match(/\w+\.(?:go|ts):1/g)).toEqual(['vote.ts:1']);
 });
 
-it("never cuts off the path of a conformance rule's file", () => {
-  const path = 'scenarios/properties/guarantees/preferred-leader/preferred-leader.ts';
-  const clues = [{ label: 'tier', lines: [`conformance: a rule of this implementation. Update ${path}`] }];
-  const lines = firstScreen(
-    { head: HEAD, violation: { ...sampleViolation, clues }, chain: [], foot: [] },
-    plainPaint,
-  );
-  expect(textOf(lines)).toContain(path);
-});
-
 it.each([
   [1, ['… more lines are in the report', '0:00.00 fault: crash ctrl1']],
   [6, ['… earlier lines are in the report', expect.stringContaining('leads')]],

@@ -6,7 +6,6 @@ import {
   HISTORY_CLUE,
   REPEATS_CLUE,
   STATES_CLUE,
-  TIER_CLUE,
   VOTES_CLUE,
 } from '../../sim/primitives/process/clue.ts';
 import { STACK_CLUE } from '../../sim/primitives/process/located-error.ts';
@@ -42,7 +41,7 @@ const MIN_HISTORY_ENTRIES = 5;
 const MIN_MEMBERS = 2;
 
 /** The clues whose entries are all shown, in full. */
-const WHOLE_CLUES = [CONFLICT_CLUE, VOTES_CLUE, HISTORY_CLUE, STATES_CLUE, TIER_CLUE, GAP_CLUE];
+const WHOLE_CLUES = [CONFLICT_CLUE, VOTES_CLUE, HISTORY_CLUE, STATES_CLUE, GAP_CLUE];
 
 /** A violation, with the details that a summary shows about it. */
 interface ReportedViolation {

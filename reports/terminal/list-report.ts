@@ -24,7 +24,6 @@ const TIER_TITLES = {
   documented: 'Documented property',
   guarantee: 'Guarantee',
   lemma: 'Lemma of the protocol',
-  conformance: 'Conformance rule',
 };
 
 /** Returns one table for each tier, and one for the entries without a tier. */

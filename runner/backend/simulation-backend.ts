@@ -218,8 +218,6 @@ export interface PreparedRun {
    * the same violation.
    */
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
-  /** After the violation of a conformance rule, returns this run without those rules. Null after any other. */
-  withoutRules?(violation: Violation): PreparedRun | null;
   /** Returns this run without some of its restarts. Absent unless the seed alone has chosen the faults of programs. */
   withoutFaults?(restarts: OmittedFaults): PreparedRun;
   /** For a result of `withoutFaults`: its argument. */

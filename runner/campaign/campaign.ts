@@ -154,7 +154,7 @@ async function executeCampaign(
   const elapsed = (): number => host.clock() - start;
   const isSatisfied = (): boolean =>
     (request.untilReached && tally.coverage.missing.length === 0) ||
-    (request.untilFailure === true && tally.hasFinalFailure);
+    (request.untilFailure === true && tally.failures > 0);
   const progress = host.progress.work({
     total: to === null ? null : to - from + 1,
     forMs: request.forMs,

@@ -50,10 +50,9 @@ export function fixRuns<Runs>(
   const lost = system.form === undefined ? missingReceiver(input, system) : undefined;
   if (lost !== undefined) return { nearby, origin: { obstacle: `there is no node '${lost}'` } };
   const scenario = `${origin.run.scenario}-original`;
-  // A right fix may change what a conformance rule describes.
   const promises = form
     .propertiesIn(input)
-    .filter(({ id, tier }) => tier !== 'conformance' && decoded.selected?.includes(id) !== false)
+    .filter(({ id }) => decoded.selected?.includes(id) !== false)
     .map(({ id }) => id);
   // An objective is stated for its scenario's faults. In a form of its own, other fields can depend on the plan's times.
   const keepsTimes = isObjective(property) || system.form !== undefined;

@@ -95,8 +95,6 @@ export interface Execution {
   readonly joins?: string;
   /** For a shrunk run, the run that it was shrunk from. */
   readonly original?: { readonly scenario: string; readonly seed: Seed };
-  /** For a run without conformance rules, the violation that it has with them. */
-  readonly brokenRule?: Violation | null;
   /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
   /** The time limit for analysing a violation, in milliseconds. Default: 30 seconds. */
@@ -129,17 +127,8 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
-  if (preferred !== null)
-    return {
-      ...(await execute(() => preferred, { ...execution, brokenRule: result.violation })),
-      isVariant: true,
-    };
-  const hasVariant = result.violation !== null && variantOf(prepared, outcome) !== null;
-  const report = {
-    ...reportOf(prepared, outcome, realMs, execution),
-    ...(hasVariant && ({ breaksOnlyRules: true } as const)),
-    files: written?.files ?? {},
-  };
+  if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
+  const report = { ...reportOf(prepared, outcome, realMs, execution), files: written?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
     const files = { ...report.files, ...page };
@@ -172,8 +161,7 @@ export async function repeatWithFiles(
   const whole = await guarded(execution, () => Promise.resolve(prepare()));
   const first = isVariant === true ? await guarded(execution, () => whole.run(execution.yieldNow)) : null;
   const prepared = (first && variantOf(whole, first)) ?? whole;
-  const brokenRule = first?.result.violation ?? null;
-  const before = reportOf(prepared, { result }, realMs, { ...execution, brokenRule });
+  const before = reportOf(prepared, { result }, realMs, execution);
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
   return { ...report.files, chain: context.chain };
 }
@@ -190,15 +178,12 @@ async function preferredRun(
   return second.result.violation !== null || endsWorse(second, first) ? variant : null;
 }
 
-/**
- * Returns the variant of a run, if it has one. After the violation of a conformance rule, it is the run without such rules.
- * After a pass, it is the run without the faults that may have hidden a bug.
- */
+/** Returns the variant of a run that has passed, if it has one: the run without the faults that may have hidden a bug. */
 function variantOf(
   prepared: PreparedRun,
   { result: { violation }, suspectedFaults }: Outcome,
 ): PreparedRun | null {
-  if (violation !== null) return prepared.withoutRules?.(violation) ?? null;
+  if (violation !== null) return null;
   return (suspectedFaults && prepared.withoutFaults?.(suspectedFaults)) ?? null;
 }
 
@@ -226,7 +211,6 @@ function reportOf(
     rerun: rerunCommand(execution),
     files: {},
     ...evidenceIn(outcome),
-    ...(execution.brokenRule && { brokenRule: execution.brokenRule }),
     ...(mutant === null ? {} : { mutant }),
     ...(operator === undefined ? {} : { operator }),
     ...(account === undefined ? {} : { account }),

@@ -11,11 +11,16 @@ const open = (properties: string[] | null, scenario = 'chaos') =>
 const idsOf = (properties: readonly { id: string }[]) => properties.map(({ id }) => id);
 
 it('an exclusion keeps the default scenario, and all its other properties and requirements', () => {
-  const [all, filtered] = [open(null), open(['not conformance'])];
-  const others = idsOf(all.properties.filter(({ tier }) => tier !== 'conformance'));
+  const [all, filtered] = [open(null), open(['not lemma'])];
+  const others = idsOf(all.properties.filter(({ tier }) => tier !== 'lemma'));
   expect(filtered.substitute).toBeUndefined();
   expect(idsOf(filtered.properties)).toEqual(others);
   expect(filtered.required).toEqual(all.required.filter((id) => others.includes(id)));
+});
+
+it('the former tier conformance selects the lemmas, and excludes nothing', () => {
+  expect(idsOf(open(['conformance']).properties)).toEqual(idsOf(open(['lemma']).properties));
+  expect(idsOf(open(['not conformance']).properties)).toEqual(idsOf(open(null).properties));
 });
 
 it('a tier selects its members beside the objectives of the scenario', () => {
@@ -33,8 +38,8 @@ it.each([
   expect(() => open(items, 'swarm')).toThrow(message);
 });
 
-it('the id of a deleted property selects and requires the one that implies it', () => {
+it('the id of a deleted property selects and requires its successor, but does not exclude it', () => {
   const form = { propertiesOf: () => [{ id: 'implying', formerIds: ['deleted'] }, { id: 'other' }] };
   expect(propertyChoice(['deleted'], {}, form)).toMatchObject({ ids: ['implying'], required: ['implying'] });
-  expect(propertyChoice(['not deleted'], {}, form).ids).toEqual(['other']);
+  expect(propertyChoice(['not deleted'], {}, form).ids).toEqual(['implying', 'other']);
 });

@@ -53,7 +53,8 @@ export function propertyChoice(
   form: AnyForm,
 ): PropertyChoice {
   const all = form.propertiesOf(scenario);
-  const items = withCurrentIds(given, all);
+  const successors = [...all, ...(form.groupSuccessors ?? [])];
+  const items = withCurrentIds(given, successors);
   const ids = all.map(({ id }) => id);
   const implied = all.filter(isUsual);
   const { properties = 'all' } = scenario;
@@ -68,7 +69,7 @@ export function propertyChoice(
   const isFilter = required.length < items.length;
   const kept = items.every(isExclusion) ? usual : all.filter(isObjective).map(({ id }) => id);
   return {
-    names: items.map(nameIn).filter((name) => !isGroup(name)),
+    names: withCurrentIds(items.map(nameIn), successors).filter((name) => !isGroup(name)),
     required,
     ids: isFilter
       ? selectedBy([...kept, ...items], (name) => (isGroup(name) ? membersOf(name) : [name]))

@@ -26,7 +26,6 @@ import { inapplicableNotes } from './inapplicable.ts';
 import { fixRuns } from '../fix/fix-runs.ts';
 import { checkedOf, propertyChoice, selectedOf } from './checked-properties.ts';
 import { systemShrinking } from './system-shrinking.ts';
-import { runPreferringPromises } from './prefer-promises.ts';
 import { withoutSecrets } from '../../platform/secrets/secrets.ts';
 
 /** A loaded system, and the scenario to run with it. */
@@ -209,7 +208,7 @@ export function openSystem(
         ...(changes.measuresToEnd && { measuresToEnd: true }),
         ...differences,
       };
-      const whole = runPreferringPromises(loaded, recipe, host, quick);
+      const whole = systemRun(loaded, recipe, host, quick);
       if (!omitsFaults) return whole;
       return {
         ...whole,

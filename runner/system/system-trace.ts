@@ -37,14 +37,15 @@ export function openSystemTrace(
   const chosen = form.inputIn(header);
   if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
   expectUneditedHeader(trace, file);
-  const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
+  const all = form.propertiesIn(chosen.input);
+  const properties = checkedOf(all, chosen.selected);
   const recipe = {
     scenario,
     ...substituteOf(header),
     ...chosen,
     properties,
     accept: header.accept ?? [],
-    obligations: obligationsIn(trace, properties),
+    obligations: obligationsIn(trace, properties, all),
   };
   const stored = failureIn(trace, loaded, recipe, host);
   return {
@@ -67,11 +68,17 @@ export function openSystemTrace(
 }
 
 /** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
-function obligationsIn({ header, footer }: Trace, checked: readonly PropertyInfo[]): Obligations {
+function obligationsIn(
+  { header, footer }: Trace,
+  checked: readonly PropertyInfo[],
+  all: readonly PropertyInfo[],
+): Obligations {
   const { obligations = { required: [] } } = header;
   const violated = footer.violation && currentId(footer.violation.property, checked);
   const unchecked = violated === null || checked.some(({ id }) => id === violated) ? [] : [violated];
-  return { ...obligations, required: withCurrentIds([...obligations.required, ...unchecked], checked) };
+  // A deleted property is not required if the run does not check its successor.
+  const required = withCurrentIds(obligations.required, checked).filter((id) => currentId(id, all) === id);
+  return { ...obligations, required: [...new Set([...required, ...unchecked])] };
 }
 
 /** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */

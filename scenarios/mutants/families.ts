@@ -43,7 +43,6 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'acknowledged-is-durable',
     // A node that lacks committed entries gets no vote, and a voter never returns to an earlier term.
     'votes-for-up-to-date',
-    'votes-are-answered',
     'term-vote-monotonic',
     'tells-stale-leaders',
     // An entry is committed only if it is from the leader's own term and on the disks of a majority, which
@@ -114,7 +113,7 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'waits-after-vote',
     'vote-kept-until-committed',
     // Elections begin at random times, and a new leader announces itself.
-    'timers-as-configured',
+    'election-timer-discipline',
     'leadership-starts-afresh',
     // A leader that cannot make progress steps down.
     'leader-forgotten',
@@ -122,8 +121,7 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'tells-stale-leaders',
     'counts-only-members',
     'transfer-ends',
-    // A working leader is not deposed by non-members, and stops contacting them.
+    // A working leader is not deposed by non-members.
     'heeds-only-members',
-    'departed-are-left',
   ],
 };

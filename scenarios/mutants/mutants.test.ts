@@ -6,6 +6,7 @@ import { renewalOf } from '../../dev/bundle/mutate.mjs';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
+import { BUGS_BY_TESTS } from './testing/by-tests.ts';
 import { CORRECT_CHANGES } from './testing/correct-changes.ts';
 
 /** A known bug: a small patch of the sources. */
@@ -82,26 +83,27 @@ describe('the known bugs', () => {
     expect(mutant.family ?? mutant.property).toBeDefined();
   });
 
-  it.each([...mutants, ...CORRECT_CHANGES.map((mutant) => ({ name: `correct/${mutant.id}.json`, mutant }))])(
-    '$name applies to the current sources, and uses only names that exist',
-    async ({ name, mutant }) => {
-      const texts = new Map<string, string>();
-      for (const { file, find, replace } of mutant.patches) {
-        expect(file).toMatch(/^(?:core|sim\/world|scenarios\/nodes\/balancer)\/.*\.ts$/);
-        const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
-        expect(text.split(find).length - 1, renewalOf(`scenarios/mutants/${name}`)).toBe(1);
-        texts.set(
-          file,
-          text.replace(find, () => replace),
-        );
-      }
-      for (const [file, text] of texts) expect(text).not.toBe(readFileSync(new URL(file, ROOT), 'utf8'));
-      for (const { file, replace } of mutant.patches) {
-        expect(undeclaredNames(file, texts.get(file) ?? '', replace)).toEqual([]);
-        expect(await missingImports(file, replace)).toEqual([]);
-      }
-    },
-  );
+  it.each([
+    ...mutants,
+    ...BUGS_BY_TESTS.map((mutant) => ({ name: `by-tests/${mutant.id}.json`, mutant })),
+    ...CORRECT_CHANGES.map((mutant) => ({ name: `correct/${mutant.id}.json`, mutant })),
+  ])('$name applies to the current sources, and uses only names that exist', async ({ name, mutant }) => {
+    const texts = new Map<string, string>();
+    for (const { file, find, replace } of mutant.patches) {
+      expect(file).toMatch(/^(?:core|sim\/world|scenarios\/nodes\/balancer)\/.*\.ts$/);
+      const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
+      expect(text.split(find).length - 1, renewalOf(`scenarios/mutants/${name}`)).toBe(1);
+      texts.set(
+        file,
+        text.replace(find, () => replace),
+      );
+    }
+    for (const [file, text] of texts) expect(text).not.toBe(readFileSync(new URL(file, ROOT), 'utf8'));
+    for (const { file, replace } of mutant.patches) {
+      expect(undeclaredNames(file, texts.get(file) ?? '', replace)).toEqual([]);
+      expect(await missingImports(file, replace)).toEqual([]);
+    }
+  });
 });
 
 describe('the groups of properties that known bugs name', () => {

@@ -1,7 +1,7 @@
 import type { PropertyInfo, PropertyTier } from '../../sim/index.ts';
 
-/** The tiers of properties, from the promise that matters most to the rule that is most likely to change. */
-export const TIERS: readonly PropertyTier[] = ['documented', 'guarantee', 'lemma', 'conformance'];
+/** The tiers of properties, beginning with the promises that matter most. */
+export const TIERS: readonly PropertyTier[] = ['documented', 'guarantee', 'lemma'];
 
 /**
  * The parts of the cluster that a property can concern. The subject decides under which headline of a summary a
@@ -37,12 +37,8 @@ export type Subject = (typeof SUBJECTS)[number];
 export interface Declaration {
   readonly tier: PropertyTier;
   readonly subject: Subject;
-  /** Required for the tier `conformance`; see {@link PropertyInfo.ruleFile}. */
-  readonly ruleFile?: string;
   /** See {@link PropertyInfo.onlyIfNamed}. */
   readonly onlyIfNamed?: boolean;
-  /** Other properties whose naming also selects this one, because they once included its checks. */
-  readonly namedWith?: readonly string[];
 }
 
 /** A property of the cluster. One of the kind `sometimes` cannot be violated, and so has no tier or subject. */
@@ -58,11 +54,7 @@ export function declared<const Id extends string>(
 }
 
 /** Returns a property as a scenario sees it: one that applies only if it is named is like any other once it is. */
-export function asNamedIn<P extends PropertyInfo & Pick<Declaration, 'namedWith'>>(
-  named: readonly string[],
-  property: P,
-): P {
-  const { id, onlyIfNamed, namedWith = [] } = property;
-  const isNamed = onlyIfNamed === true && [id, ...namedWith].some((each) => named.includes(each));
+export function asNamedIn<P extends PropertyInfo>(named: readonly string[], property: P): P {
+  const isNamed = property.onlyIfNamed === true && named.includes(property.id);
   return isNamed ? { ...property, onlyIfNamed: false } : property;
 }

@@ -10,7 +10,7 @@ import { bootstrapAgreement } from './lemmas/discovery/bootstrap-agreement.ts';
 import { failureDetection } from './guarantees/discovery/failure-detection.ts';
 import { quorums } from './lemmas/discovery/quorums.ts';
 import { asNamedIn } from './declaration.ts';
-import { search } from './conformance/discovery/search.ts';
+import { search } from './guarantees/discovery/search.ts';
 import { gossip } from './guarantees/discovery/gossip.ts';
 import { joins } from './guarantees/join-validation/joins.ts';
 import { eviction } from './guarantees/eviction/eviction.ts';
@@ -32,7 +32,7 @@ import { recovery } from './guarantees/recovery/recovery.ts';
 import { serving } from './guarantees/recovery/serving.ts';
 import { leadership } from './guarantees/single-leader/leadership.ts';
 import { statuses } from './guarantees/status-convergence/statuses.ts';
-import { stepRules } from './conformance/steps/step-rules.ts';
+import { stepRules } from './lemmas/steps/step-rules.ts';
 import {
   joinValidation,
   leaderlessWarning,

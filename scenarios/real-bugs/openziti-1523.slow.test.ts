@@ -8,7 +8,6 @@ describe('OpenZiti #1523: a seed that cannot be reached at first is never tried 
       const run = reproduce(
         {
           nodes: 3,
-          conformance: true,
           spares: 1,
           duration: '10m',
           faults: [
@@ -32,7 +31,6 @@ describe('OpenZiti #1523: a seed that cannot be reached at first is never tried 
     const run = reproduce(
       {
         nodes: 3,
-        conformance: true,
         duration: '5m',
         more: 'discovery: { seeds: none, registries: 1, lies: 100% }',
         faults: [

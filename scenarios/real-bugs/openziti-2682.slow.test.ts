@@ -27,7 +27,6 @@ describe('an analogue of OpenZiti #2682: a bootstrap is given up after a timeout
       {
         nodes: 3,
         starts: '0s..0s',
-        conformance: true,
         discovery: '{ bootstrapExpect: 3, retry: { max: 20s } }',
         duration: '22m',
         more: 'recovery: 4m',

@@ -6,7 +6,7 @@ describe("from OpenZiti's code: connect and disconnect are handled out of order,
     'a node flaps for a minute, and is online everywhere afterwards (seed %i)',
     (seed) => {
       const run = reproduce(
-        { conformance: true, faults: ['{ at: 15s, flap: { node: ctrl3, up: 1500ms, down: 3s, for: 60s } }'] },
+        { faults: ['{ at: 15s, flap: { node: ctrl3, up: 1500ms, down: 3s, for: 60s } }'] },
         seed,
       ).until(85);
       const turns = run.notes.filter(({ note }) => note.kind === 'local-status' && note.node === 2);

@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN } from '../../sim/index.ts';
 import { withBug } from '../mutants/testing/with-bug.ts';
-import { prepare } from '../system/prepare.ts';
 import { runScenarioText } from './testing/run-scenario-text.ts';
 
 const FOLDER = new URL('.', import.meta.url);
@@ -34,7 +33,7 @@ describe('the regression scenarios', () => {
     // A guarantee of speed is checked only if the scenario names it.
     const everything = textOf(name).replace(/^properties: .*$/m, `properties: all\nexercise: [${property}]`);
     const isExercised = seedsFrom(seed).some((each) => {
-      const { violation, properties } = runScenarioText(`${name}.yaml`, everything, each, prepare);
+      const { violation, properties } = runScenarioText(`${name}.yaml`, everything, each);
       expect(violation).toBeNull();
       return properties.find(({ id }) => id === property)?.status === 'held';
     });

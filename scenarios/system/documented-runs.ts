@@ -45,10 +45,7 @@ const PLAIN_SPARES = 2;
 /** The max threshold of the leaderless warning for which runs are made long enough to reach it. */
 const MAX_WARNING: Micros = 300 * SECOND;
 
-/**
- * The features that the gate adds to the default scenario, with their shares. The gate omits the conformance rules, which
- * notice a mistake in the step that makes it, so its runs must go on until the mistake shows.
- */
+/** The features that the gate adds to the default scenario, with their shares, so that a mistake shows within few runs. */
 const FURTHER_FEATURES = { absentVoter: 0.5 };
 
 /** The input of one run of the gate for the documented properties. */
@@ -89,11 +86,7 @@ export interface DocumentedRuns {
 }
 
 /** Describes the gate's runs. `nodes` is the number of initial voters, unless the seeds draw it. */
-export function documentedRuns(
-  { standard, plain }: DocumentedScenarios,
-  nodes?: number,
-  checksConformance = false,
-): DocumentedRuns {
+export function documentedRuns({ standard, plain }: DocumentedScenarios, nodes?: number): DocumentedRuns {
   const size = nodes ?? PLAIN_NODES;
   const { controller, acceptance, options, profile } = generateRun(plain, 0, {
     nodes: size,
@@ -109,9 +102,7 @@ export function documentedRuns(
   if (hasAcceptance && unworkable.length > 0)
     exempt.set(ACCEPTS_WORK, `its bounds do not apply with ${unworkable.join(', ')}`);
   const timeout = isWarningReached ? Math.round(warnAfter / 2) : 5 * SECOND;
-  const checked = propertiesOf('controllers', {}, hasAcceptance).filter(
-    ({ tier }) => checksConformance || tier !== 'conformance',
-  );
+  const checked = propertiesOf('controllers', {}, hasAcceptance);
   const cluster = withOwnProperties(plain, []);
   const shares = { ...standard.chaos?.features, ...FURTHER_FEATURES };
   const featured = withSetting(standard, ['chaos', 'features'], shares);

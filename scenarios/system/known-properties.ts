@@ -6,6 +6,7 @@ import type { Vocabulary } from '../input/file/check-scenario.ts';
 import type { SystemKind } from '../input/file/scenario.ts';
 import { asNamedIn, declared } from '../properties/declaration.ts';
 import type { DeclaredProperty, Subject } from '../properties/declaration.ts';
+import { FORMER_IDS, TIER_SUCCESSORS } from '../properties/former-ids.ts';
 import { ACCEPTANCE_HEADLINE, PACE_HEADLINE, headlinesOf } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
@@ -17,13 +18,18 @@ const profile: WorldProfile = {
   clocks: { driftPpm: 0 },
 };
 
+function withFormerIds(property: DeclaredProperty): DeclaredProperty {
+  const formerIds = [...(property.formerIds ?? []), ...(FORMER_IDS[property.id] ?? [])];
+  return formerIds.length === 0 ? property : { ...property, formerIds };
+}
+
 const DECLARED: readonly DeclaredProperty[] = [
   ...declared({ tier: 'guarantee', subject: 'cluster' }, BUILT_IN),
   ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }).flatMap(
     ({ properties }) => properties,
   ),
   ...declared({ tier: 'guarantee', subject: 'simulator' }, worldFidelity<ClusterTypes>(profile).properties),
-];
+].map(withFormerIds);
 
 /**
  * All properties of the cluster, in the order of their families, starting with those that every run checks.
@@ -66,7 +72,7 @@ const CONTROLLER_PROPERTIES: readonly string[] = idsWith({ controller: DEFAULTS.
 export const VOCABULARY: Vocabulary = {
   properties: ALL_PROPERTIES.map(({ id }) => id),
   ofControllers: CONTROLLER_PROPERTIES,
-  successors: ALL_PROPERTIES.filter(({ formerIds }) => formerIds !== undefined),
+  successors: [...ALL_PROPERTIES.filter(({ formerIds }) => formerIds !== undefined), ...TIER_SUCCESSORS],
 };
 
 /**

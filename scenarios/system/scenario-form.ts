@@ -38,6 +38,7 @@ import {
 import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
+import { TIER_SUCCESSORS } from '../properties/former-ids.ts';
 import { requiredBy } from '../input/file/exercise.ts';
 import { shrunkWithOf } from '../../sim/format/scenario/shrunk-with.ts';
 
@@ -91,6 +92,7 @@ export function clusterForm(
       ...userProperties,
     ],
     groupsOf: ({ id, tier }) => [tier, subjectOf(id)],
+    groupSuccessors: TIER_SUCCESSORS,
     propertiesIn: ({ controller, objectives, acceptance, named }) => [
       ...propertiesOf(
         controller === undefined ? 'raft' : 'controllers',

@@ -50,10 +50,6 @@ const TIER_SECTIONS: Readonly<Record<PropertyTier, readonly [title: string, abou
     'Lemmas',
     'The correctness of the protocol rests on these. A bug violates them long before it breaks a promise.',
   ],
-  conformance: [
-    'Conformance rules',
-    'These describe this implementation, so an intended change can violate them. The failure then names the file to update. `documentedProperties` checks them only with `conformance: true`.',
-  ],
 };
 
 const HEAD = `<!-- Generated from the source; do not edit. To renew: npx vitest run dev/documents/properties --update -->

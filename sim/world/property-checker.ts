@@ -1,6 +1,4 @@
 import type { Micros } from '../primitives/clock/micros.ts';
-import type { Clue } from '../primitives/process/clue.ts';
-import { TIER_CLUE } from '../primitives/process/clue.ts';
 import { LocatedError, STACK_CLUE } from '../primitives/process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
@@ -13,7 +11,6 @@ import type {
   ClockJump,
   Monitor,
   PropertyFamily,
-  PropertyInfo,
   Reporter,
   ViolationDetail,
   Watch,
@@ -265,7 +262,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     if (outline !== null && this.accepts(tally, { signature, outline, ...broader }, detail.message))
       return found.onAccepted?.();
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node, found) ?? []) ?? [];
-    const clues = [...tierClues(info), ...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
+    const clues = [...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
       const version = view.version?.(node);
       return version === undefined ? [] : [[view.name(node), version] as const];
@@ -377,11 +374,4 @@ export class PropertyChecker<T extends ProcessTypes> {
       },
     };
   }
-}
-
-/** Tells the reader of a conformance failure that no promise need be broken. */
-function tierClues({ tier, ruleFile = 'its rule' }: PropertyInfo): readonly Clue[] {
-  if (tier !== 'conformance') return [];
-  const line = `conformance: a rule of this implementation, not a promise to users. If the change is intended, update ${ruleFile}`;
-  return [{ label: TIER_CLUE, lines: [line] }];
 }

@@ -141,6 +141,13 @@ describe('log replication, at a follower (paper, 5.3)', () => {
     expect(exchange(c, 1, 0, { ...append(0, 9, [1, 1]), to: 77 })).toBeUndefined();
     expect(c.state(0)).toBe(state);
   });
+
+  it('a full batch of committed entries is applied at once', () => {
+    const c = new TestCluster({ options: { maxApplyBatch: 4, applyDelay: ms } });
+    const entries = ['a', 'b', 'c', 'd', 'e', 'f'].map((word) => wordEntry(1, word));
+    exchange(c, 0, 1, append(1, 1, [1, 1], entries, 7));
+    expect(c.state(1).replica.applied).toBe(1 + 4);
+  });
 });
 
 /** Returns a fault-free cluster of three led by node 0, whose no-op entry at index 2 is committed. */
@@ -196,6 +203,23 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     c.receive({ from: 1, to: 0, message: acknowledgement(1, 2, 4) });
     expect(take(c, 'append', 0, 1).map((message) => message.entries.length)).toEqual([2, 2]);
     expect(c.leader(0).progress[1]?.inflight).toEqual([5, 7, 9]);
+  });
+
+  it('a probe respects the limit on entries per message', () => {
+    const { c, propose } = leading({ maxAppendEntries: 2 });
+    propose(5);
+    c.drop();
+    const rejection = acknowledgement(1, 2, 6, { success: false, conflictIndex: 4, sentAt: c.now });
+    expect(exchange(c, 1, 0, rejection)).toMatchObject({ prevIndex: 3, entries: { length: 2 } });
+  });
+
+  it('an overtaken response does not turn back the time of the last contact', () => {
+    const { c, propose } = leading();
+    c.now += 50 * ms;
+    exchange(c, 1, 0, acknowledgement(1, 2, 2, { sentAt: c.now }));
+    propose(1);
+    exchange(c, 1, 0, acknowledgement(1, 2, 3, { sentAt: c.now - 10 * ms }));
+    expect(c.leader(0).progress[1]?.ackedSentAt).toBe(c.now);
   });
 
   it('heartbeats are sent even at the limit of appends in flight, and followers never reject them', () => {

@@ -20,7 +20,6 @@ const RARE = [
 const COMMON = [
   'alive-overrides-suspect',
   'join-repeat-ignores-address',
-  'late-ack-answers-probe',
   'leader-commits-alone',
   'leadership-event-twice',
   'learner-keeps-its-leader',

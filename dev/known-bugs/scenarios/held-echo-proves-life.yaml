@@ -12,4 +12,4 @@ faults:
   - { at: 10.5s, cut: { from: ctrl2, to: ctrl1, for: 6s } }
   - { at: 24s, clog: { link: { from: ctrl1, to: ctrl2 }, for: 6s } }
   - { at: 29.5s, crash: ctrl1 }
-properties: [ echoes-prove-life ]
+properties: [ converges-in-3s ]

@@ -9,4 +9,4 @@ duration: 1s
 recovery: 0s
 faults: []
 requests: []
-properties: [ timers-as-configured ]
+properties: [ election-timer-discipline ]

@@ -1,6 +1,6 @@
 name: known-leader-always-kept
 summary: a known bug
-seed: 99
+seed: 12
 cluster: { nodes: 3, config: { raft: { electionTimeout: 645.838ms, heartbeatTimeout: 977.453ms, heartbeatInterval: 195.49ms, clockDriftBound: 50ppm, reads: read-index, snapshotThreshold: 3, trailingLogs: 0, maxInflight: 1, maxApplyBatch: 1, applyDelay: 741us } } }
 network: { latency: 2.631ms..35.372ms }
 disk: { latency: 0s..10ms }
@@ -11,4 +11,4 @@ recovery: 0s
 faults:
   - { at: 3.246582s, crash: ctrl1, for: 682.826ms }
 requests: []
-properties: [ votes-are-answered ]
+properties: [ elections-are-prompt ]

@@ -10,4 +10,4 @@ duration: 2.76811s
 recovery: 0s
 faults: []
 requests: []
-properties: [ votes-are-answered ]
+properties: [ elections-are-prompt ]

@@ -1,13 +1,13 @@
 name: learner-timer-runs-once
 summary: a known bug
 seed: 1
-cluster: { nodes: 1, config: { raft: { heartbeatTimeout: 977.453ms } } }
-network: { order: fifo }
-disk: { latency: 0s }
+cluster: { nodes: 3 }
+network: { latency: 10ms }
 workload: { clients: 0, rate: 0/s }
-duration: 4.254421s
-recovery: 0s
+duration: 70s
 faults:
-  - { at: 2.099765s, diskWipe: { node: "@leader", for: 1.078176s } }
-requests: []
-properties: [ timers-keep-running ]
+  - { at: 12s, demote: ctrl3, by: operator }
+  - { at: 20s, isolate: ctrl3, for: 10s }
+  - { at: 40s, isolate: ctrl3, for: 25s }
+recovery: 0s
+properties: [ leader-forgotten ]

@@ -1,6 +1,6 @@
 name: lost-snapshot-awaited
 summary: a known bug
-seed: 16
+seed: 5
 cluster: { nodes: 4, spares: 1, config: { raft: { electionTimeout: 645.838ms, heartbeatTimeout: 977.453ms, heartbeatInterval: 195.49ms, clockDriftBound: 50ppm, reads: read-index, snapshotThreshold: 3, trailingLogs: 0, maxInflight: 1, maxApplyBatch: 1, applyDelay: 741us } } }
 network: { latency: 2.631ms..35.372ms }
 disk: { latency: 0s..10ms }

@@ -1,13 +1,15 @@
 name: no-heartbeat-beside-entries
 summary: a known bug
-seed: 1
-cluster: { nodes: 2, config: { raft: { heartbeatTimeout: 977.453ms } } }
-network: { order: fifo }
-disk: { latency: 0s }
-workload: { clients: 1, rate: 0/s }
-duration: 1.296923s
+seed: 42
+system: controllers
+cluster: { nodes: 2, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 33, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 2, retry: { min: 952.955ms, max: 2.410111s } } } }
+network: { latency: 50ms..200ms, duplicate: 1.0696% }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 0, rate: 0/s, attemptTimeout: 3.191712s, backoff: 50ms..200ms, queue: 64 }
+discovery: { seeds: any, dns: 0..1, registries: 1, lies: 0%..70%, truth: 0s..8s }
+duration: 55.257891s
 recovery: 0s
-faults: []
-requests:
-  - { at: 683.77ms, client: client1, cas: { key: 2, expected: 1000001, value: 1000001 } }
-properties: [ heartbeats-reach-every-member ]
+faults:
+  - { at: 8.433881s, lossy: { node: ctrl1, loss: 52.1964%, for: 35.81256s } }
+requests: []
+properties: [ work-gets-done ]

@@ -1,6 +1,6 @@
 name: offline-write-not-retried
 summary: a known bug
-seed: 6
+seed: 13
 system: controllers
 cluster: { nodes: 5, config: { raft: { electionTimeout: 2.2s..5s, heartbeatTimeout: 1s..3s, maxPending: 2..6 }, controller: { heartbeat: { base_timeout: 2s, dynamic_adjustment: true }, state_sync_interval: 5s } } }
 network: { latency: 50ms..200ms }

@@ -14,4 +14,4 @@ faults:
   - { at: 888.778ms, transfer: {}, by: operator }
   - { at: 1.085327s, start: ctrl8 }
 requests: []
-properties: [ votes-are-answered ]
+properties: [ transfers-are-prompt ]

@@ -24,4 +24,4 @@ faults:
   - { at: 4.438777s, pause: { node: "@leader", for: 121.975ms } }
   - { at: 4.51732s, remove: ctrl3, by: operator }
 requests: []
-properties: [ echoes-prove-life ]
+properties: [ dynamic-threshold ]

@@ -1,28 +1,22 @@
 name: refusal-overstates-log
 summary: a known bug
-seed: 1
-cluster: { nodes: 4, spares: 1, config: { raft: { electionTimeout: 645.838ms, heartbeatTimeout: 977.453ms, heartbeatInterval: 195.49ms, clockDriftBound: 50ppm, reads: read-index, snapshotThreshold: 3, trailingLogs: 0, maxInflight: 1, maxApplyBatch: 1, applyDelay: 741us } } }
-network: { latency: 2.631ms..35.372ms }
-disk: { latency: 0s..10ms }
-clocks: { drift: 50ppm }
-workload: { clients: 0, rate: 0/s, keys: 1, attemptTimeout: 519.573ms, backoff: 50ms..200ms, patience: 20.710478s }
-duration: 21.890612s
+seed: 69
+system: controllers
+cluster: { nodes: 4, spares: 2, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 33, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 4, retry: { min: 952.955ms, max: 2.410111s } } } }
+network: { latency: 50ms..200ms, duplicate: 1.0696% }
+disk: { latency: 0s..10ms, groupCommit: true }
+workload: { clients: 0, rate: 0/s, attemptTimeout: 3.191712s, backoff: 50ms..200ms, queue: 64 }
+discovery: { seeds: any, dns: 0..1, registries: 1, lies: 0%..70%, truth: 0s..8s }
+duration: 23.316682s
 recovery: 0s
 faults:
-  - { at: 5.177201s, demote: ctrl4, by: operator }
-  - { at: 5.757074s, flap: { link: { from: ctrl3, to: "@leader" }, up: 993.407ms, down: 495.029ms, for: 2.008133s } }
-  - { at: 5.834467s, cut: { from: ctrl2, to: "@leader", for: 2.45072s } }
-  - { at: 5.955851s, remove: ctrl4, by: operator }
-  - { at: 6.019412s, diskWipe: { node: ctrl1, for: 359.392ms } }
-  - { at: 6.284373s, remove: ctrl1, by: operator }
-  - { at: 6.825356s, slow: { link: { from: ctrl1, to: ctrl4 }, latency: 0s..2.019899s, for: 1.820439s } }
-  - { at: 8.492644s, crash: "@removed", for: 790.66ms }
-  - { at: 12.936727s, crash: "@leader", for: 7.425167s }
-  - { at: 13.899888s, join: { node: ctrl1 }, by: operator }
-  - { at: 15.36886s, clog: { link: { from: ctrl4, to: "@leader" }, for: 2.413889s } }
-  - { at: 15.57567s, crash: "@leader", for: 5.647588s }
-  - { at: 18.773072s, crash: "@leader", for: 3.833661s, afterSend: { message: append, n: 4 } }
-  - { at: 20.438719s, promote: ctrl5, by: operator }
-  - { at: 21.320111s, drift: { node: "@follower", ppm: 15ppm } }
+  - { at: 0s, lossy: { link: { from: ctrl3, to: ctrl2 }, loss: 51.5139%, for: 2.043621s } }
+  - { at: 121.665ms, isolate: ctrl2, clients: true, for: 1.362766s }
+  - { at: 318.729ms, lossy: { node: ctrl3, loss: 67.3469%, for: 2.204006s } }
+  - { at: 361.97ms, crash: "@follower", for: 1.061856s }
+  - { at: 4.215921s, lossy: { node: ctrl2, loss: 52.1964%, for: 594.247ms } }
+  - { at: 19.913231s, start: ctrl5 }
+  - { at: 20.345838s, join: { node: ctrl5, via: ctrl4 }, by: operator }
+  - { at: 23.210054s, join: { node: foreign, via: ctrl2 }, by: operator }
 requests: []
-properties: [ appends-are-answered ]
+properties: [ catch-up-is-prompt ]

@@ -14,4 +14,4 @@ faults:
   - { at: 5.025169s, crash: "@leader", for: 2.303762s }
   - { at: 6.558347s, crash: "@leader", for: 3.014407s }
 requests: []
-properties: [ refusals-move-back ]
+properties: [ bounded-resends ]

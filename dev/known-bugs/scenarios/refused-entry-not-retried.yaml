@@ -41,4 +41,4 @@ requests:
   - { at: 34.537633s, client: client3, put: { key: 4, value: 3000002 } }
   - { at: 35.98636s, client: client9, cas: { key: 3, expected: 9000002, value: 9000004 } }
   - { at: 41.025949s, client: client7, get: { key: 2 } }
-properties: [ refused-entries-are-known ]
+properties: [ proposed-joins-are-known ]

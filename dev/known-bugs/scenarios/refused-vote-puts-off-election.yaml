@@ -28,4 +28,4 @@ requests:
   - { at: 766.3ms, client: client2, put: { key: 0, value: 2000001 } }
   - { at: 1.08857s, client: client1, put: { key: 0, value: 1000002 } }
   - { at: 1.404075s, client: client2, put: { key: 0, value: 2000002 } }
-properties: [ timers-as-configured ]
+properties: [ election-timer-discipline ]

@@ -35,4 +35,4 @@ requests:
   - { at: 14.081324s, client: client1, get: { key: 1 } }
   - { at: 15.367339s, client: client1, cas: { key: 3, expected: 1000066, value: 1000067 } }
   - { at: 15.642389s, client: client1, get: { key: 3 } }
-properties: [ votes-are-answered ]
+properties: [ elections-are-prompt ]

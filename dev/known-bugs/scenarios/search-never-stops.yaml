@@ -19,4 +19,4 @@ faults:
 requests:
   - { at: 13.974395s, client: client1, cas: { key: 4, value: 1000001 } }
   - { at: 19.726593s, client: client5, get: { key: 2 } }
-properties: [ searching-stops ]
+properties: [ no-needless-messages ]

@@ -4,4 +4,4 @@ seed: 4
 system: controllers
 duration: 20s..2m
 chaos: { swarm: true }
-properties: [ seeds-are-remembered ]
+properties: [ searches-in-order ]

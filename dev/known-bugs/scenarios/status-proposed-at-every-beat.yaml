@@ -1,6 +1,6 @@
 name: status-proposed-at-every-beat
 summary: a known bug
-seed: 1
+seed: 6
 system: controllers
 cluster: { nodes: 4, spares: 2, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 33, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 4, retry: { min: 952.955ms, max: 2.410111s } } } }
 network: { latency: 50ms..200ms, duplicate: 1.0696% }
@@ -28,4 +28,4 @@ requests:
   - { at: 1.065473s, client: client8, put: { key: 3, value: 8000001 } }
   - { at: 3.380905s, client: client4, cas: { key: 2, value: 4000001 } }
   - { at: 4.893924s, client: client5, get: { key: 2 } }
-properties: [ proposals-are-not-repeated ]
+properties: [ no-needless-saves ]

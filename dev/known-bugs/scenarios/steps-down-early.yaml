@@ -12,4 +12,4 @@ faults:
   - { at: 1.662563s, demote: ctrl3, by: operator }
   - { at: 3.310718s, slow: { link: { from: "@follower", to: "@leader" }, latency: 0s..2.019899s, for: 1.820439s } }
 requests: []
-properties: [ steps-down-for-a-reason ]
+properties: [ elections-are-prompt ]

@@ -1,30 +1,16 @@
 name: success-forgotten
 summary: a known bug
-seed: 1
+seed: 68
 system: controllers
-cluster: { nodes: 4, spares: 2, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 33, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 4, retry: { min: 952.955ms, max: 2.410111s } } } }
+cluster: { nodes: 3, config: { raft: { electionTimeout: 3.191712s, heartbeatTimeout: 2.314013s, reads: read-index, snapshotThreshold: 4, trailingLogs: 0, warnWhenLeaderlessFor: 11.340248s, criticalWhenLeaderlessFor: 15.29987s }, controller: { maxItems: 3 }, discovery: { bootstrapExpect: 3, retry: { min: 952.955ms, max: 2.410111s } } } }
 network: { latency: 50ms..200ms, duplicate: 1.0696% }
 disk: { latency: 0s..10ms, groupCommit: true }
 workload: { clients: 0, rate: 0/s, attemptTimeout: 3.191712s, backoff: 50ms..200ms, queue: 64 }
 discovery: { seeds: any, dns: 0..1, registries: 1, lies: 0%..70%, truth: 0s..8s }
-duration: 22.664981s
+duration: 28.047905s
 recovery: 0s
+acceptance: [ remove ]
 faults:
-  - { at: 0s, slow: { node: ctrl1, latency: 0s..3s, for: 5s } }
-  - { at: 0s, duplicate: { node: ctrl1, rate: 100%, for: 5s } }
-  - { at: 0s, slow: { node: ctrl2, latency: 0s..3s, for: 5s } }
-  - { at: 0s, slow: { node: ctrl3, latency: 0s..3s, for: 5s } }
-  - { at: 0s, duplicate: { node: ctrl3, rate: 100%, for: 5s } }
-  - { at: 0s, slow: { node: ctrl4, latency: 0s..3s, for: 5s } }
-  - { at: 0s, after: { state: founding-prepare, delay: 374.291ms, within: 6s }, cut: { from: "@peer", to: "@actor", for: 461.697ms } }
-  - { at: 0s, after: { state: founding-outbid, within: 6s }, slow: { link: { from: "@peer", to: "@actor" }, latency: 500ms..2s, for: 385.186ms } }
-  - { at: 0s, after: { state: founding-outbid, within: 6s }, duplicate: { link: { from: "@peer", to: "@actor" }, rate: 100%, for: 385.186ms } }
-  - { at: 493.081ms, lossy: { link: { from: ctrl3, to: ctrl2 }, loss: 51.5139%, for: 2.043621s } }
-  - { at: 614.746ms, isolate: ctrl2, clients: true, for: 1.362766s }
-  - { at: 811.81ms, lossy: { node: ctrl3, loss: 67.3469%, for: 2.204006s } }
-  - { at: 855.051ms, crash: "@follower", for: 1.061856s }
-  - { at: 4.709002s, lossy: { node: ctrl2, loss: 52.1964%, for: 594.247ms } }
-  - { at: 20.406312s, start: ctrl5 }
-  - { at: 20.838919s, join: { node: ctrl5, via: ctrl4 }, by: operator }
+  - { at: 5.638924s, after: { state: snapshot, within: 1m10.92456s }, transfer: { via: "@follower" }, by: operator }
 requests: []
-properties: [ successes-are-kept ]
+properties: [ lone-request-succeeds ]

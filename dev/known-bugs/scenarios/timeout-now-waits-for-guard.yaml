@@ -11,4 +11,4 @@ recovery: 0s
 faults:
   - { at: 3.010034s, remove: ctrl2, by: operator }
 requests: []
-properties: [ obeys-timeout-now ]
+properties: [ transfers-are-prompt ]

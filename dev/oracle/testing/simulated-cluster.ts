@@ -2,7 +2,7 @@ import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
 import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
 import { asMember } from '../../../scenarios/nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../scenarios/nodes/raft-cluster/types.ts';
-import { prepareWithoutConformance } from '../../../scenarios/testing/without-conformance.ts';
+import { prepare } from '../../../scenarios/system/prepare.ts';
 import { createWorld } from '../../../sim/index.ts';
 import { FailoverWatch, SCHEDULE } from './leadership.ts';
 import type { Belief, Failover } from './leadership.ts';
@@ -40,7 +40,7 @@ export function simulatedFailovers(
   if (!parsed.ok) throw new Error(`the scenario cannot be read: ${JSON.stringify(parsed.problems)}`);
   let watch: FailoverWatch<ClusterTypes> | undefined;
   const world = createWorld({
-    ...prepareWithoutConformance(generateRun(parsed.scenario, seed)),
+    ...prepare(generateRun(parsed.scenario, seed)),
     watch: (view) => (watch = new FailoverWatch(view, beliefOf)),
   });
   while (world.step());

@@ -66,7 +66,6 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
     waitingFor,
     versions,
     remedy: hint,
-    brokenRule,
   } = violation;
   const linked = (text: string): JSX.Element => <LinkedText text={text} run={shown} select={select} />;
   return (
@@ -87,7 +86,6 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
           <WithCode text={sentence} />
         </p>
       )}
-      {brokenRule !== undefined && <p>{linked(brokenRule)}</p>}
       <dl class="difference">
         <div>
           <dt>Expected</dt>

@@ -98,7 +98,7 @@ async function filesOf(
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;
   if (violation === null || !deservesFiles(violation, tally)) return {};
-  const isShown = tally.wouldShow(violation);
+  const isShown = tally.failures === 0;
   if (!isShown && request.namesOneFailure === true) return {};
   const written = await unlessInterrupted(pool.files(run, !isShown || isPostponed));
   if (written === null || isShown) return written;

@@ -16,7 +16,7 @@ describe("a scenario's exercise", () => {
     { items: ['lemma', 'replication'], required: ['a', 'b', 'c'] },
     { items: ['not a', 'lemma'], required: ['b'] },
     { items: ['replication', 'd', 'not lemma'], required: ['c', 'd'] },
-    { items: ['conformance'], required: [] },
+    { items: ['preference'], required: [] },
     { items: ['cluster'], required: ['cluster'] },
   ])('$items requires $required', ({ items, required }) => {
     expect(requiredBy(items, CHECKED)).toEqual(required);

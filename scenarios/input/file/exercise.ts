@@ -3,10 +3,21 @@ import { text } from '../../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../../sim/format/yaml/schema.ts';
 import type { Schema } from '../../../sim/format/yaml/schema.ts';
 import { SUBJECTS, TIERS } from '../../properties/declaration.ts';
-import { NOT, isExclusion, nameIn, selectedBy } from '../../../sim/checks/property/property-selection.ts';
+import { TIER_SUCCESSORS } from '../../properties/former-ids.ts';
+import {
+  NOT,
+  currentId,
+  isExclusion,
+  nameIn,
+  selectedBy,
+} from '../../../sim/checks/property/property-selection.ts';
 
 /** The names that stand for several properties in a scenario's `exercise`. */
 export const GROUPS: readonly string[] = [...TIERS, ...SUBJECTS];
+
+function isGroup(name: string): boolean {
+  return GROUPS.includes(currentId(name, TIER_SUCCESSORS));
+}
 
 const itemText = text('the id of a property, or a group', `(${NOT})?[a-z][a-z0-9-]*`, 100);
 
@@ -14,8 +25,7 @@ const item: Schema<string> = {
   ...itemText,
   read(node, location) {
     const read = itemText.read(node, location);
-    if (read !== UNREADABLE && !GROUPS.includes(nameIn(read)))
-      location.addReference('property', nameIn(read), node);
+    if (read !== UNREADABLE && !isGroup(nameIn(read))) location.addReference('property', nameIn(read), node);
     return read;
   },
 };
@@ -43,5 +53,5 @@ export function requiredBy(items: readonly string[], checked: readonly GroupedPr
 
 /** Returns whether an item of `exercise` names a single property that is required. */
 export function isRequiredId(each: string): boolean {
-  return !isExclusion(each) && !GROUPS.includes(each);
+  return !isExclusion(each) && !isGroup(each);
 }

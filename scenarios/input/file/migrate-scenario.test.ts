@@ -1,20 +1,21 @@
 import { expect, it } from 'vitest';
+import { TIER_SUCCESSORS } from '../../properties/former-ids.ts';
 import { parseScenario } from './parse-scenario.ts';
 
-it('the id of a deleted property selects the one that implies it', () => {
+it('the id of a deleted property selects its successor, but does not exclude it', () => {
   const lines = [
     'name: x',
     'summary: y',
     'properties: [deleted, implying, other]',
-    'exercise: [lemma, not deleted]',
+    'exercise: [conformance, not deleted, not conformance]',
     'shrunkWith: { simulator: abc, property: deleted }',
   ];
-  const successors = [{ id: 'implying', formerIds: ['deleted'] }];
+  const successors = [{ id: 'implying', formerIds: ['deleted'] }, ...TIER_SUCCESSORS];
   const vocabulary = { properties: ['implying', 'other'], successors };
   expect(parseScenario('x.yaml', lines.join('\n'), vocabulary)).toMatchObject({
     scenario: {
       properties: ['implying', 'other'],
-      exercise: ['lemma', 'not implying'],
+      exercise: ['lemma', 'not deleted', 'not conformance'],
       shrunkWith: { property: 'implying' },
     },
   });

@@ -27,7 +27,7 @@ function withDefaultsOfVersion1(scenario: Scenario): Scenario {
   );
 }
 
-/** Replaces the id of each deleted property by that of the property that implies it. */
+/** Replaces the id of each deleted property by that of its successor. */
 function withCurrentProperties(scenario: Scenario, successors: readonly PropertyNames[]): Scenario {
   const { properties = 'all', exercise, shrunkWith } = scenario;
   return {

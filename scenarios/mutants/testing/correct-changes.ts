@@ -10,7 +10,7 @@ export interface CorrectChange {
 
 const FOLDER = new URL('../correct/', import.meta.url);
 
-/** The changes to which no documented property, guarantee or lemma may object. */
+/** The changes to which no property may object. */
 export const CORRECT_CHANGES: readonly CorrectChange[] = readdirSync(fileURLToPath(FOLDER)).map(
   (name) => JSON.parse(readFileSync(new URL(name, FOLDER), 'utf8')) as CorrectChange,
 );

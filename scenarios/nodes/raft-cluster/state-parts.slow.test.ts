@@ -3,7 +3,7 @@ import { asController } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 import { generateRun } from '../../runs/generate/generate-run.ts';
 import { parseScenario } from '../../input/file/parse-scenario.ts';
-import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
+import { prepare } from '../../system/prepare.ts';
 import { run } from '../../../sim/index.ts';
 import type { Monitor } from '../../../sim/index.ts';
 import { stateParts } from './state-parts.ts';
@@ -31,7 +31,7 @@ function stepsOf(): readonly (readonly [State, State])[] {
       if (before !== undefined) steps.push([before, after]);
     },
   };
-  run({ ...prepareWithoutConformance(generateRun(parsed.scenario, 1)), watch: () => monitor });
+  run({ ...prepare(generateRun(parsed.scenario, 1)), watch: () => monitor });
   return steps;
 }
 

@@ -7,7 +7,7 @@ import { watchedScenario } from '../../observers/findings/testing/watched-scenar
 import { generateRun } from '../../runs/generate/generate-run.ts';
 import { freezeScenario } from '../../runs/shrink/freeze.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
-import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
+import { prepare } from '../../system/prepare.ts';
 
 const fileWith = (faults: string[]) =>
   `name: states
@@ -54,7 +54,7 @@ it('the states of a join, a transfer and a removal come in order, with their par
   const reached: string[] = [];
   const event = ({ fault, after }: { fault?: { kind: string }; after?: string }) =>
     fault?.kind !== 'drift' || reached.push(after) > 0;
-  const { violation } = run({ ...prepareWithoutConformance(generateRun(scenario, 1)), trace: { event } });
+  const { violation } = run({ ...prepare(generateRun(scenario, 1)), trace: { event } });
   const [leader] = reached[0].split(' ');
   expect(violation).toBeNull();
   expect(reached).toEqual([
@@ -81,7 +81,7 @@ it('a disk is expendable only while a majority of the voters would keep their da
   const watch = () => ({
     onFault: (fault: Fault) => void (fault.kind === 'diskWipe' && wiped.add(fault.node)),
   });
-  run({ ...prepareWithoutConformance(generateRun(scenario, 1)), watch });
+  run({ ...prepare(generateRun(scenario, 1)), watch });
   expect([...wiped]).toEqual(['ctrl1']);
 });
 
@@ -96,7 +96,7 @@ it('a stored scenario keeps what its faults and requests wait for', () => {
 
 it('an outage of the API that has waited for a state ends when the recovery begins', () => {
   const outage = '{ at: 0s, after: { state: leader-serving, delay: 12s }, apiDown: ctrl2, for: 1m }';
-  const spec = prepareWithoutConformance(generateRun(parse(fileWith([outage])), 1));
+  const spec = prepare(generateRun(parse(fileWith([outage])), 1));
   const ends: number[] = [];
   const translate: typeof spec.system.translate = (node, body, view) => {
     const request = spec.system.translate(node, body, view);

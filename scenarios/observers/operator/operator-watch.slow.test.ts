@@ -5,7 +5,7 @@ import type { OperatorView } from './operator-view.ts';
 import { openScenario } from '../../runs/generate/testing/open-scenario.ts';
 import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
 import { generateRun } from '../../runs/generate/generate-run.ts';
-import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
+import { prepare } from '../../system/prepare.ts';
 import { operatorWatch } from './operator-watch.ts';
 
 interface Watched {
@@ -22,7 +22,7 @@ function watchedPlan(plan: GeneratedRun['plan'], duration: number): Watched {
   const generated = generateRun(openScenario('status-convergence'), 7, { nodes: 3, duration });
   const fixed = { ...generated, plan };
   const watching = operatorWatch(fixed);
-  const world = createWorld({ ...prepareWithoutConformance(fixed), watch: watching.watch });
+  const world = createWorld({ ...prepare(fixed), watch: watching.watch });
   while (world.step());
   const result = world.result();
   const view = watching.result(result);
@@ -38,7 +38,7 @@ describe('the operators’ view of a run', () => {
   it('does not affect the run', () => {
     const generated = generateRun(openScenario('status-convergence'), 7, { nodes: 3, duration: MINUTE });
     const unwatched = createWorld(
-      prepareWithoutConformance({
+      prepare({
         ...generated,
         plan: { faults: [{ at: 30 * SECOND, fault: isolation }], requests: [] },
       }),

@@ -7,7 +7,6 @@ import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
 import { openScenario } from '../../runs/generate/testing/open-scenario.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { contextOf, prepare } from '../../system/prepare.ts';
-import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
 import { runWithSabotage } from '../../testing/with-sabotage.ts';
 import { clusterFamilies } from '../index.ts';
 
@@ -50,7 +49,7 @@ it('judges a run with one cluster exactly as without scopes', () => {
 
 describe('a correct run with two clusters', () => {
   it('passes, and checks the recovery of each', () => {
-    const result = run(prepareWithoutConformance(twoClusters(OUTAGE)));
+    const result = run(prepare(twoClusters(OUTAGE)));
     expect(result.violation).toBeNull();
     expect(timesChecked(result, 'recovers')).toBe(2);
   });
@@ -63,14 +62,14 @@ describe('a correct run with two clusters', () => {
       '{ at: 45s, partition: [[ctrl1, ctrl2, ctrl5], [ctrl3, ctrl4]], for: 15s }',
       '{ at: 46s, diskWipe: { node: ctrl5, for: 1s } }',
     ];
-    const result = run(prepareWithoutConformance(twoClusters(moves)));
+    const result = run(prepare(twoClusters(moves)));
     expect(result.violation).toBeNull();
     expect(result.measures['joinMs']).toMatchObject({ n: 3 });
   });
 
   it('passes if the second is wiped after it has served clients', () => {
     const wipes = ['ctrl4', 'ctrl5'].map((node) => `{ at: 50s, diskWipe: { node: ${node}, for: 1s } }`);
-    expect(run(prepareWithoutConformance(twoClusters([...OUTAGE, ...wipes]))).violation).toBeNull();
+    expect(run(prepare(twoClusters([...OUTAGE, ...wipes]))).violation).toBeNull();
   });
 });
 
@@ -86,9 +85,7 @@ describe('a faulty run with two clusters', () => {
 
   it('fails if the first is wiped after it has served clients', () => {
     const wipes = ['ctrl1', 'ctrl2'].map((node) => `{ at: 50s, diskWipe: { node: ${node}, for: 1s } }`);
-    expect(run(prepareWithoutConformance(twoClusters(wipes))).violation?.property).toBe(
-      'acknowledged-is-durable',
-    );
+    expect(run(prepare(twoClusters(wipes))).violation?.property).toBe('acknowledged-is-durable');
   });
 
   it('fails if a member of the first follows the leader of the second', () => {

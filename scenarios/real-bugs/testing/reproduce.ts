@@ -9,7 +9,6 @@ import { parseScenario } from '../../input/file/parse-scenario.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { prepare } from '../../system/prepare.ts';
-import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
 import { memberName } from '../../nodes/raft-cluster/system.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
@@ -36,8 +35,6 @@ export interface Reproduction {
   readonly duration?: string;
   /** The properties to check, if not all apply. Raft's properties assume a single cluster. */
   readonly properties?: readonly string[];
-  /** Whether to check the conformance rules too, because one of them is the test's subject. */
-  readonly conformance?: boolean;
   /** The fixed plan, with one item per fault or action. */
   readonly faults: readonly string[];
 }
@@ -47,7 +44,7 @@ export interface Reproduction {
  * timeouts.
  */
 export function reproduce(reproduction: Reproduction, seed: number): ReproductionRun {
-  return new ReproductionRun(scenarioOf(reproduction), seed, reproduction.conformance ?? false);
+  return new ReproductionRun(scenarioOf(reproduction), seed);
 }
 
 function scenarioOf({ nodes = 5, spares = 0, raft = '{}', faults, ...rest }: Reproduction): Scenario {
@@ -84,13 +81,9 @@ class ReproductionRun {
   readonly notes: { readonly at: number; readonly node: string; readonly note: ControllerNote }[] = [];
   private readonly world: World<ClusterTypes>;
 
-  constructor(scenario: Scenario, seed: number, checksConformance: boolean) {
+  constructor(scenario: Scenario, seed: number) {
     const only = typeof __LOCKSTEP_CHECKED__ === 'undefined' ? undefined : __LOCKSTEP_CHECKED__;
-    const generated = generateRun(scenario, seed);
-    const spec =
-      only === undefined && !checksConformance
-        ? prepareWithoutConformance(generated)
-        : prepare(generated, only);
+    const spec = prepare(generateRun(scenario, seed), only);
     this.world = createWorld({
       ...spec,
       watch: (view) => ({

@@ -31,12 +31,13 @@ export function currentId(name: string, properties: readonly PropertyNames[]): s
   return properties.find(({ formerIds }) => formerIds?.includes(name) === true)?.id ?? name;
 }
 
-/** Applies {@link currentId} to a list of properties, groups and exclusions, and drops the items that then repeat. */
+/**
+ * Applies {@link currentId} to a list of properties and groups, and drops the items that then repeat. Exclusions stay as
+ * they are, because the successor of a deleted property checks more than that did.
+ */
 export function withCurrentIds(
   items: readonly string[],
   properties: readonly PropertyNames[],
 ): readonly string[] {
-  const current = (item: string): string =>
-    (isExclusion(item) ? NOT : '') + currentId(nameIn(item), properties);
-  return [...new Set(items.map(current))];
+  return [...new Set(items.map((item) => currentId(item, properties)))];
 }

@@ -22,15 +22,14 @@ export type PropertyKind = 'always' | 'eventually' | 'sometimes';
  * - `documented`: one of the system's main promises is broken.
  * - `guarantee`: another promise to users is broken.
  * - `lemma`: a step of the protocol's correctness argument does not hold, so a promise can break later.
- * - `conformance`: the implementation behaves differently, which may be intended.
  */
-export type PropertyTier = 'documented' | 'guarantee' | 'lemma' | 'conformance';
+export type PropertyTier = 'documented' | 'guarantee' | 'lemma';
 
 /** The description of a property, without its check. */
 export interface PropertyInfo {
   /** Id in kebab case, unique within a scenario. */
   readonly id: string;
-  /** The ids of deleted properties that this one implies. Each of them selects it. Set by Lockstep. */
+  /** The ids of deleted properties on the same subject. Each of them selects this one, but none excludes it. Set by Lockstep. */
   readonly formerIds?: readonly string[];
   /** One sentence that is true of a correct system. */
   readonly sentence: string;
@@ -40,8 +39,6 @@ export interface PropertyInfo {
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
   readonly tier?: PropertyTier;
-  /** The path of the file that states the rule. A violation in the tier `conformance` names it. */
-  readonly ruleFile?: string;
   /** Set if a run checks the property only when its id is selected. */
   readonly onlyIfNamed?: boolean;
   /** Set by `defineSystem` if the user has listed it, and has given no headlines. Summaries name it first. */

@@ -20,9 +20,6 @@ export const VOTES_CLUE = 'votes';
 /** The label of a clue with the state of each node, the most relevant first. */
 export const STATES_CLUE = 'members';
 
-/** The label of the clue that marks a conformance rule, and names its file. */
-export const TIER_CLUE = 'tier';
-
 /** The label of a clue with the errors and warnings that have repeated. A summary omits it beside a cluster's conflict. */
 export const REPEATS_CLUE = 'repeats';
 

@@ -69,6 +69,8 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
   propertiesOf(scenario: S): readonly PropertyInfo[];
   /** Returns the names of the groups that a property is in, which `--properties` accepts too. Default: none. */
   groupsOf?(property: PropertyInfo): readonly (string | undefined)[];
+  /** The groups that have taken the place of deleted ones. Default: none. */
+  readonly groupSuccessors?: readonly Pick<PropertyInfo, 'id' | 'formerIds'>[];
   /** Returns all properties that can be checked in the run of an input. */
   propertiesIn(input: I): readonly PropertyInfo[];
   /**

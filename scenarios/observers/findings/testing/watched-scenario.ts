@@ -4,7 +4,7 @@ import type { OperatorView } from '../../operator/operator-view.ts';
 import { VOCABULARY } from '../../../system/known-properties.ts';
 import { generateRun } from '../../../runs/generate/generate-run.ts';
 import { parseScenario } from '../../../input/file/parse-scenario.ts';
-import { prepareWithoutConformance } from '../../../testing/without-conformance.ts';
+import { prepare } from '../../../system/prepare.ts';
 import { describeProblem } from '../../../../sim/format/yaml/problem.ts';
 import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';
@@ -28,7 +28,7 @@ export function watchedScenario(text: string, seed: number): WatchedRun {
   const watching = generated.controller === undefined ? null : operatorWatch(generated);
   const attending = findingsWatch(generated);
   const watches = watching === null ? [attending.watch] : [attending.watch, watching.watch];
-  const world = createWorld({ ...prepareWithoutConformance(generated), watch: watches });
+  const world = createWorld({ ...prepare(generated), watch: watches });
   while (world.step());
   const result = world.result();
   const seen = attending.result(result);

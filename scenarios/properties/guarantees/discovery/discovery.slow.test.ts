@@ -64,20 +64,6 @@ describe('the property searches-in-order (S0.1, S0.2)', () => {
     expect(violation?.message).toContain('one of its seeds');
   });
 
-  it('fails if a service is queried before the seeds', () => {
-    const { violation } = runSabotaged(
-      check,
-      (_, out) => ({
-        send(to, message) {
-          out.send(to, message);
-          if (message.kind === 'register') out.send(to, { kind: 'lookup', deployment: message.deployment });
-        },
-      }),
-      { dns: [1, 1] },
-    );
-    expect(violation?.message).toContain('before its seeds');
-  });
-
   it('fails if a service is never queried', () => {
     const { violation } = runSabotaged(
       check,

@@ -20,7 +20,7 @@ import { ContactTimes } from './contact-times.ts';
 import { EvictionDeadline } from './eviction-deadline.ts';
 import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
-import { TIMERS } from '../../conformance/steps/step.ts';
+import { TIMERS } from '../../lemmas/steps/step.ts';
 import { declared } from '../../declaration.ts';
 
 /** The properties that {@link eviction} checks. */

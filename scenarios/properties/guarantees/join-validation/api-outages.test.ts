@@ -3,7 +3,7 @@ import { SECOND, run } from '../../../../sim/index.ts';
 import { parseScenario } from '../../../input/file/parse-scenario.ts';
 import { generateRun } from '../../../runs/generate/generate-run.ts';
 import { VOCABULARY } from '../../../system/known-properties.ts';
-import { prepareWithoutConformance } from '../../../testing/without-conformance.ts';
+import { prepare } from '../../../system/prepare.ts';
 import { SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 import { ApiOutages } from './api-outages.ts';
 
@@ -27,7 +27,7 @@ function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
 function joins(...faults: readonly string[]): readonly { outcome: string; at: number }[] {
   const ended: { outcome: string; at: number }[] = [];
   const { violation } = run({
-    ...prepareWithoutConformance(generate(faults)),
+    ...prepare(generate(faults)),
     watch: (view) => ({
       onNote(_node, note) {
         if (note.kind === 'join-ended') ended.push({ outcome: note.outcome, at: view.now / SECOND });

@@ -5,7 +5,7 @@ import type { Step } from '../../tracking/steps/step.ts';
 import { ClientRequests } from './speed/client-requests.ts';
 import { checkControllerWork } from './speed/controller-work.ts';
 import { Elections } from './speed/elections.ts';
-import { checkApplying, checkFollowing } from './speed/following.ts';
+import { checkFollowing } from './speed/following.ts';
 import { Replication } from './speed/replication.ts';
 import type { Verdicts } from './verdicts.ts';
 import { Messages } from './waste/messages.ts';
@@ -40,8 +40,6 @@ export class MemberChecker {
     const isQuiet = step.sent.length === 0 && step.saves.length === 0 && step.responses.length === 0;
     if (isQuiet && step.cause === 'heartbeat' && before === after && step.notes.length === 0) return;
     const { verdicts, leadership: earlier } = this;
-    verdicts.checks['steps-wait-for-nothing'].add();
-    verdicts.checks['steps-waste-nothing'].add();
     if (after.role.kind !== 'leader') {
       this.leadership = null;
       this.replication = null;
@@ -53,7 +51,6 @@ export class MemberChecker {
     this.timers.check(step);
     const received = replicationIn(step);
     if (received !== undefined) checkFollowing(step, received, verdicts);
-    checkApplying(step, verdicts);
     this.elections.check(step, earlier);
     this.requests.check(step, this.leadership);
     if (was !== undefined && is !== undefined) checkControllerWork(step, was, is, verdicts);

@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { isShare } from '../../../../sim/index.ts';
 import type { RunResult } from '../../../../sim/index.ts';
 import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
-import { prepare } from '../../../system/prepare.ts';
 import { runControllers } from '../../../testing/run-controllers.ts';
-import { PACE_PROPERTIES, PACE_RULES } from './properties.ts';
+import { PACE_PROPERTIES } from './properties.ts';
 
 const ALL = PACE_PROPERTIES.map(({ id }) => id).join(', ');
 
@@ -108,33 +107,23 @@ describe('a status change that Raft has refused', () => {
   });
 });
 
-describe.each([
-  { change: 'leader-saves-before-sending', rule: 'steps-wait-for-nothing', keys: loneWrites(true) },
-  { change: 'commits-are-announced', rule: 'steps-waste-nothing', keys: loneWrites(true) },
-  { change: 'forwarding-backs-off', rule: 'work-is-on-schedule', keys: LOST_REQUEST },
-])('the correct change $change', ({ change, rule, keys }) => {
-  const run = (properties: string) => runControllers(keys, properties, `correct/${change}`);
-
-  it('keeps the guarantees', async () => {
-    expect((await run(ALL)).violation).toBeNull();
-  });
-
-  it(`breaks the rule ${rule}`, async () => {
-    expect((await run(rule)).violation?.property).toBe(rule);
-  });
+it.each([
+  { change: 'leader-saves-before-sending', keys: loneWrites(true) },
+  { change: 'commits-are-announced', keys: loneWrites(true) },
+  { change: 'forwarding-backs-off', keys: LOST_REQUEST },
+])('the correct change $change keeps the guarantees', async ({ change, keys }) => {
+  expect((await runControllers(keys, ALL, `correct/${change}`)).violation).toBeNull();
 });
 
 describe('a scenario', () => {
   it.each([
     { keys: '', checked: [] },
     { keys: 'properties: all\nexercise: [guarantee, replication]', checked: [] },
-    { keys: 'exercise: [work-gets-done]', checked: ['work-gets-done', ...PACE_RULES.map(({ id }) => id)] },
+    { keys: 'exercise: [work-gets-done]', checked: ['work-gets-done'] },
     { keys: 'properties: [no-needless-saves]', checked: ['no-needless-saves'] },
   ])('with the keys "$keys" checks $checked of these properties', ({ keys, checked }) => {
     const text = `name: test\nsummary: a test\nduration: 1s\nrecovery: 0s\n${keys}`;
-    const ids = runScenarioText('test.yaml', text, 1, prepare).properties.map(({ id }) => id);
-    expect(ids.filter((id) => [...PACE_PROPERTIES, ...PACE_RULES].some((each) => each.id === id))).toEqual(
-      checked,
-    );
+    const ids = runScenarioText('test.yaml', text, 1).properties.map(({ id }) => id);
+    expect(ids.filter((id) => PACE_PROPERTIES.some((each) => each.id === id))).toEqual(checked);
   });
 });

@@ -76,41 +76,5 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster',
   },
 ]);
 
-/** The exact choices of this implementation. A scenario that names one of the guarantees checks them too. */
-export const PACE_RULES = declared(
-  {
-    tier: 'conformance',
-    subject: 'cluster',
-    onlyIfNamed: true,
-    namedWith: PACE_PROPERTIES.map(({ id }) => id),
-  },
-  [
-    {
-      id: 'steps-wait-for-nothing',
-      ruleFile: 'scenarios/properties/guarantees/pace/speed/replication.ts',
-      sentence:
-        'Each step does all that its input has made possible, and fills each append as far as the settings allow.',
-      requirements: [],
-      kind: 'always',
-    },
-    {
-      id: 'steps-waste-nothing',
-      ruleFile: 'scenarios/properties/guarantees/pace/waste/messages.ts',
-      sentence:
-        'Each message, save, entry and timer has one of the causes that the implementation has for it.',
-      requirements: [],
-      kind: 'always',
-    },
-    {
-      id: 'work-is-on-schedule',
-      ruleFile: 'scenarios/properties/guarantees/pace/progress/deadlines.ts',
-      sentence:
-        'An undisturbed member advances each piece of its work within exactly the intervals and round trips that it needs.',
-      requirements: [],
-      kind: 'eventually',
-    },
-  ],
-);
-
-/** The id of one of the {@link PACE_PROPERTIES} or {@link PACE_RULES}. */
-export type PaceProperty = (typeof PACE_PROPERTIES | typeof PACE_RULES)[number]['id'];
+/** The id of one of the {@link PACE_PROPERTIES}. */
+export type PaceProperty = (typeof PACE_PROPERTIES)[number]['id'];

@@ -1,7 +1,7 @@
 import { counterOf } from '../../../../sim/checks/property/property.ts';
 import type { Counter } from '../../../../sim/checks/property/property.ts';
 import type { Reporter, View } from '../../cluster.ts';
-import { PACE_PROPERTIES, PACE_RULES } from './properties.ts';
+import { PACE_PROPERTIES } from './properties.ts';
 import type { PaceProperty } from './properties.ts';
 import type { Step } from '../../tracking/steps/step.ts';
 
@@ -16,9 +16,6 @@ const EXPECTED: Readonly<Record<PaceProperty, string>> = {
   'no-needless-saves': 'no save without a change',
   'no-needless-timers': 'no timer without a reason',
   'work-gets-done': 'progress',
-  'steps-wait-for-nothing': 'a step that does all that its input has made possible',
-  'steps-waste-nothing': 'a step that does only what its input calls for',
-  'work-is-on-schedule': 'progress',
 };
 
 /** Reports the checks of single steps. A step is checked at its member's next input, so a violation names its time. */
@@ -31,7 +28,7 @@ export class Verdicts {
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    const counters = [...PACE_PROPERTIES, ...PACE_RULES].map(({ id }) => [id, counterOf(report, id)]);
+    const counters = PACE_PROPERTIES.map(({ id }) => [id, counterOf(report, id)]);
     this.checks = Object.fromEntries(counters) as Record<PaceProperty, Counter>;
   }
 

@@ -19,8 +19,6 @@ import type { Leadership } from '../../tracking/leaders.ts';
 const PREFERRED_LEADER = declared({ tier: 'guarantee', subject: 'preference' }, [
   {
     id: 'hands-over-to-preferred',
-    tier: 'conformance',
-    ruleFile: 'scenarios/properties/guarantees/preferred-leader/preferred-leader.ts',
     sentence:
       'A leader transfers leadership without a request only if it is not preferred itself, only to a preferred controller, and only after it has led for the delay and has waited for the delay since its last attempt, doubled for each attempt; so preferences never make leadership flap.',
     requirements: ['S0.7'],

@@ -80,8 +80,6 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   },
   {
     id: 'audit-reasons',
-    tier: 'conformance',
-    ruleFile: 'scenarios/properties/guarantees/status-convergence/proposals.ts',
     sentence:
       "A change of a record names what triggered the leader's check (its own observation, its election, a synchronisation request, the repair task) and how old the newest proof of life was then; its audit record names the same.",
     requirements: ['S1.4'],

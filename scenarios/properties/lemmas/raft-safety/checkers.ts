@@ -5,7 +5,6 @@ import { ClientGuarantees } from './clients/client-guarantees.ts';
 import { CommittedLog } from './commitment/committed-log.ts';
 import { Configurations } from './commitment/configurations.ts';
 import { QuorumCounting } from './logs/quorum-counting.ts';
-import { Departures } from './commitment/departures.ts';
 import { Durability } from './commitment/durability.ts';
 import { KnownLeaders } from './elections/known-leaders.ts';
 import { LeaseReads } from './leases/lease-reads.ts';
@@ -33,7 +32,6 @@ export class Checkers {
   readonly configurations: Configurations;
   readonly counting: QuorumCounting;
   readonly resends: Resends;
-  readonly departures: Departures;
   readonly durability: Durability;
   readonly logs: LogRules;
   readonly trust: ClockTrust;
@@ -56,7 +54,6 @@ export class Checkers {
     this.configurations = new Configurations(safety, this.committed);
     this.counting = new QuorumCounting(safety);
     this.resends = new Resends(safety, context.options);
-    this.departures = new Departures(safety, context.options);
     this.durability = new Durability(safety, this.committed, this.votes, this.voting);
     this.logs = new LogRules(safety, this.committed);
     this.trust = ClockTrust.of(context, view);

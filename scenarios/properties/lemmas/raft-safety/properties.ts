@@ -150,45 +150,18 @@ export const RAFT_SAFETY = [
       ['S0.7', 'S3.3'],
     ),
   ]),
-  ...declared(
-    {
-      tier: 'conformance',
-      subject: 'replication',
-      ruleFile: 'scenarios/properties/lemmas/raft-safety/logs/replication.ts',
-    },
-    [
-      always(
-        'bounded-windows',
-        'Pending proposals, pending reads and appends in flight to a peer stay within their limits, acknowledged ones no longer take up space, and a client’s retry of a pending request appends no second entry.',
-      ),
-    ],
-  ),
-  ...declared(
-    {
-      tier: 'conformance',
-      subject: 'membership-changes',
-      ruleFile: 'scenarios/properties/lemmas/raft-safety/commitment/departures.ts',
-    },
-    [
-      always(
-        'departed-are-left',
-        'After a peer’s removal is committed, the leader sends it heartbeats for at most two election timeouts.',
-      ),
-    ],
-  ),
-  ...declared(
-    {
-      tier: 'conformance',
-      subject: 'single-leader',
-      ruleFile: 'scenarios/properties/lemmas/raft-safety/elections/known-leaders.ts',
-    },
-    [
-      always(
-        'answers-its-leader',
-        'An append response that echoes the time of its request goes only to the leader of the term that the response names.',
-      ),
-    ],
-  ),
+  ...declared({ tier: 'lemma', subject: 'replication' }, [
+    always(
+      'bounded-windows',
+      'Pending proposals, pending reads and appends in flight to a peer stay within their limits, acknowledged ones no longer take up space, and a client’s retry of a pending request appends no second entry.',
+    ),
+  ]),
+  ...declared({ tier: 'lemma', subject: 'single-leader' }, [
+    always(
+      'answers-its-leader',
+      'An append response that echoes the time of its request goes only to the leader of the term that the response names.',
+    ),
+  ]),
 ];
 
 /** The id of one of Raft's safety properties. */

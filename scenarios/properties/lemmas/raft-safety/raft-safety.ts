@@ -85,7 +85,6 @@ class RaftSafetyMonitor implements ClusterMonitor {
     if (this.safety.isMember[node] !== true) return;
     this.commits.onStop(node);
     checkers.replication.onLeadershipLost(node);
-    checkers.departures.onLeadershipLost(node);
     checkers.logs.onStop(node);
     checkers.configurations.onStop(node);
     checkers.guarantees.onStop(node);

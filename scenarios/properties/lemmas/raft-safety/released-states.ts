@@ -117,7 +117,6 @@ export class ReleasedStates {
     const before = was.role;
     const after = now.role;
     if (before.kind === 'leader' && after.kind === 'leader' && was.durable.term === now.durable.term) {
-      checkers.departures.onStep(node, before, after, input);
       if (before.progress !== after.progress) {
         checkers.replication.onProgressChange(node, before, after, now);
       } else if (before.proposals !== after.proposals || before.reads !== after.reads) {
@@ -136,7 +135,6 @@ export class ReleasedStates {
     if (before.kind !== after.kind || was.durable.term !== now.durable.term) {
       if (before.kind === 'leader') {
         checkers.replication.onLeadershipLost(node);
-        checkers.departures.onLeadershipLost(node);
       }
       const startsElection = before.kind === 'follower' && after.kind !== 'follower';
       if (startsElection && input !== null && input.kind === 'timer') checkers.voting.onElectionStart(node);

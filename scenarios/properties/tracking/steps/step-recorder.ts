@@ -1,8 +1,8 @@
 import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, Payload, View } from '../../cluster.ts';
-import { TIMERS } from '../../conformance/steps/step.ts';
-import { MESSAGE_KINDS } from '../../guarantees/pace/waste/message-reasons.ts';
+import { TIMERS } from '../../lemmas/steps/step.ts';
+import { MESSAGE_KINDS } from './message-kinds.ts';
 import type { Cause, Sent, Step } from './step.ts';
 
 const TIMER_CAUSES = TIMERS.map((timer) => `${timer} timer` as const);
@@ -52,7 +52,7 @@ export class StepRecorder implements ClusterMonitor {
 
   onSend(from: number, to: number, payload: Payload): void {
     const step = this.steps[from];
-    step?.sent.push({ to, kind: payload.kind, message: payload, afterSaves: step.saves.length } as Sent);
+    step?.sent.push({ to, kind: payload.kind, message: payload } as Sent);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {

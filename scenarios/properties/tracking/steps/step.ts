@@ -2,7 +2,7 @@ import type { ControllerMessage, ControllerState } from '../../../../core/contro
 import type { Micros } from '../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../../cluster.ts';
-import type { Timer } from '../../conformance/steps/step.ts';
+import type { Timer } from '../../lemmas/steps/step.ts';
 
 /** The input of a step: the kind of a message or request, or a timer. */
 export type Cause = Payload['kind'] | `${Timer} timer`;
@@ -17,8 +17,6 @@ interface SentOf<K extends ControllerMessage['kind']> {
   readonly to: number;
   readonly kind: K;
   readonly message: MessageOf<K>;
-  /** The number of saves in the step for which the message has waited. */
-  readonly afterSaves: number;
 }
 
 /** One step of a member, as its network and its disk saw it. The object is reused for the member's next step. */

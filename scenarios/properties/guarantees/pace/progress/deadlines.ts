@@ -2,7 +2,6 @@ import { durationOfMicros } from '../../../../../sim/format/text/number-format.t
 import type { Micros } from '../../../../../sim/index.ts';
 import type { ClusterContext } from '../../../cluster.ts';
 import type { Connectivity } from '../../../availability/connectivity.ts';
-import type { PaceProperty } from '../properties.ts';
 import type { Verdicts } from '../verdicts.ts';
 import type { SaveTimes } from './save-times.ts';
 
@@ -62,14 +61,9 @@ export class Deadlines {
   }
 
   /** Reports a violation if the work has had its time. */
-  check(work: Work): void {
-    this.checkWithin('work-gets-done', work, (work.tolerance ?? TOLERANCE) * work.within);
-    this.checkWithin('work-is-on-schedule', work, work.within);
-  }
-
-  private checkWithin(property: PaceProperty, { node, peers, what, since }: Work, within: Micros): void {
+  check({ node, peers, what, since, within, tolerance = TOLERANCE }: Work): void {
     const { view, report } = this.verdicts;
-    const needed = Math.ceil(within * this.slowestClock) + 2;
+    const needed = Math.ceil(tolerance * within * this.slowestClock) + 2;
     // The latest start of a period that has the needed time besides the saves that took place in it.
     let from = view.now - needed;
     for (let saving = 0; from >= since; from = view.now - needed - saving) {
@@ -79,7 +73,7 @@ export class Deadlines {
       saving = total;
     }
     if (from < since || ![node, ...peers].every((each) => this.isCalm(node, each, from))) return;
-    report.violate(property, {
+    report.violate('work-gets-done', {
       node,
       message: `${view.name(node)} has not ${what}, although nothing has kept it from that.`,
       expected: `progress within ${durationOfMicros(view.now - from)}`,

@@ -57,7 +57,6 @@ export class WorkSampler implements ClusterMonitor {
       const state = controller?.raft ?? asMember(view.state(node));
       if (state === undefined) continue;
       checks['work-gets-done'].add();
-      checks['work-is-on-schedule'].add();
       this.ownWork[node]?.check(checker, state, controller);
       const { leadership, activity } = checker;
       if (leadership !== null)

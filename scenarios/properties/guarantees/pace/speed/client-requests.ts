@@ -21,7 +21,10 @@ interface OpenRequest {
   readonly from: number;
   /** The tag under which the request travels between follower and leader. */
   tag: number;
-  /** What the request waits for, before its entry or read index is applied. */
+  /**
+   * What the request waits for, before its entry or read index is applied. If the member holds it for a later leader or
+   * batch, that is `unknown`, and only the client's deadline bounds it.
+   */
   awaits: 'leader' | 'first commit' | 'majority' | 'nothing' | 'unknown';
   /** The heartbeat round that confirms a read, or 0 if none is needed. */
   round: number;
@@ -107,22 +110,16 @@ export class ClientRequests {
       request.forwardedTo = step.before.leader;
       request.forwardedAt = step.now;
     } else if (role.kind !== 'leader' || leadership === null) {
-      this.dismiss(step, request, 'neither forwards nor refuses a request');
+      request.awaits = 'unknown';
     } else if (request.property === 'reads-are-prompt') {
       request.awaits = 'first commit';
     } else {
       const proposal = role.proposals.findLast(
         (each) => each.tag === request.tag && (request.id < 0 || each.request === request.id),
       );
-      if (proposal === undefined) this.dismiss(step, request, 'does not append a write');
+      if (proposal === undefined) request.awaits = 'unknown';
       else request.index = proposal.index;
     }
-  }
-
-  /** Reports a request that the member holds for a later leader or batch. Only the client's deadline then bounds it. */
-  private dismiss(step: Step, request: OpenRequest, what: string): void {
-    request.awaits = 'unknown';
-    this.verdicts.fail('steps-wait-for-nothing', step, what);
   }
 
   private onLeaderResponse(step: Step, response: Parameters<typeof writtenIndexIn>[0]): void {
@@ -157,7 +154,7 @@ export class ClientRequests {
     if (request.awaits === 'unknown') return;
     if (request.forwardedAt < 0) {
       if (leadership === null) {
-        this.dismiss(step, request, 'keeps a request waiting after it has stepped down');
+        request.awaits = 'unknown';
         return;
       }
       if (request.property === 'reads-are-prompt') this.advanceRead(step, request, leadership);
@@ -173,15 +170,12 @@ export class ClientRequests {
     const isReconfigured = before.configuration !== after.configuration;
     if (read.awaits === 'first commit') {
       read.index = after.commit;
-      const hasLease = (share: number): boolean =>
-        after.fixed.options.reads === 'lease' && leadership.hasLease(after, now, share);
+      const hasLease = after.fixed.options.reads === 'lease' && leadership.hasLease(after, now, 1 / 2);
       const hasRound = before.role.kind === 'leader' && after.role.round > before.role.round;
       const isConfirmed = after.role.reads.at(-1)?.round === 0;
-      const needsRound = !isConfirmed && !hasLease(1 / 2);
+      const needsRound = !isConfirmed && !hasLease;
       read.awaits = needsRound ? 'majority' : 'nothing';
       read.round = needsRound || isReconfigured ? after.role.round + Number(!hasRound) : 0;
-      if (needsRound && (hasLease(1) || !hasRound))
-        this.verdicts.fail('steps-wait-for-nothing', step, 'does not confirm a read as soon as it can');
     }
     if (isReconfigured && read.round > 0) {
       read.awaits = 'majority';

@@ -99,10 +99,6 @@ export class Elections {
     } else if (isCampaigning(after)) {
       const isNewPhase = before.role.kind !== after.role.kind || before.durable.term !== after.durable.term;
       if (isNewPhase || cause === 'election timer') this.granted = [];
-    } else if (isCampaigning(before) && after.role.kind === 'follower') {
-      const hasReason = after.durable !== before.durable || after.leader >= 0 || cause === 'vote';
-      if (!hasReason)
-        this.verdicts.fail('steps-wait-for-nothing', step, 'gives up its candidacy without a reason');
     }
   }
 
@@ -136,9 +132,6 @@ export class Elections {
     if (isNeedless(step, transfer, leadership)) {
       const what = 'hands over, although neither an operator nor a preference requires it';
       this.verdicts.fail('transfers-are-prompt', step, what, transfer.target);
-    } else if (passesOverBetter(step, transfer, leadership)) {
-      const what = 'chooses a successor that lags behind another voter';
-      this.verdicts.fail('steps-wait-for-nothing', step, what, transfer.target);
     }
   }
 
@@ -152,27 +145,6 @@ function isNeedless({ now, is, notes }: Step, { target }: Transfer, { electedAt 
   if (is === undefined || is.membership.operating.serving.operations.length > 0) return false;
   const hasReason = notes.some((note) => note.kind === 'preferred-handover' && note.to === target);
   return !hasReason || now - electedAt < is.fixed.settings.preference.preferredLeaderDelay;
-}
-
-/** Returns whether a leader that may choose its successor takes one that has stored less than another voter. */
-function passesOverBetter(
-  { node, input, after, is }: Step,
-  transfer: Transfer,
-  leadership: Leadership,
-): boolean {
-  const operations = is?.membership.operating.serving.operations ?? [];
-  const isOwnChoice =
-    transfer.request < 0 ||
-    (input?.kind === 'transfer' && input.target === null) ||
-    operations.some(
-      ({ operation, waiting }) =>
-        waiting && operation.verb === 'transfer-leadership' && operation.to === null,
-    );
-  const storedBy = (peer: number): number => leadership.streams[peer]?.acknowledged ?? 0;
-  const hasBetter = after.configuration.members.some(
-    ({ id, suffrage }) => suffrage === 'voter' && id !== node && storedBy(id) > storedBy(transfer.target),
-  );
-  return isOwnChoice && hasBetter;
 }
 
 function isTransferring({ role }: MemberState): boolean {

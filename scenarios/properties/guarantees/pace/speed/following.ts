@@ -1,4 +1,4 @@
-// Properties: writes-are-prompt and catch-up-is-prompt, at a member that stores and applies entries.
+// Properties: writes-are-prompt and catch-up-is-prompt, at a member that stores entries.
 import { hasEntry } from '../../../tracking/log-reading.ts';
 import { isAddressee, sentIn } from '../../../tracking/steps/step.ts';
 import type { MessageOf, Step } from '../../../tracking/steps/step.ts';
@@ -35,20 +35,4 @@ export function checkFollowing(
   } else if (after.commit < Math.min(input.commit, last)) {
     verdicts.fail('writes-are-prompt', step, "does not adopt its leader's commit index");
   }
-}
-
-/** Checks that a member applies a whole batch when entries are committed, and again whenever its timer fires. */
-export function checkApplying(step: Step, verdicts: Verdicts): void {
-  const { before, after } = step;
-  if (after.replica.applied >= after.commit || after.durable.removed) return;
-  if (before.replica.applied < before.commit && step.cause !== 'apply timer') return;
-  const { applyDelay, maxApplyBatch } = after.fixed.options;
-  // The only voter can commit again in the same step, and those entries may wait for the next batch.
-  const committed = step.cause === 'apply timer' ? before.commit : after.commit;
-  if (applyDelay === 0 || after.replica.applied < Math.min(committed, before.replica.applied + maxApplyBatch))
-    verdicts.fail(
-      'steps-wait-for-nothing',
-      step,
-      `does not apply the committed entry ${after.replica.applied + 1}`,
-    );
 }

@@ -75,25 +75,23 @@ export class Replication {
     const { to, kind, message } = sent;
     if (kind === 'append') {
       const stream = this.leadership.streamTo(to, message.to);
-      if (message.entries.length > 0) this.checkEntries(step, sent, stream, message);
+      if (message.entries.length > 0) this.checkEntries(step, to, stream, message);
       else if (stream.acknowledged > 0 && message.prevIndex <= stream.acknowledged)
-        this.checkEmptyAppend(step, to, stream, message);
+        this.checkEmptyAppend(step, to, stream);
       stream.onAppend(message);
       const response = to === step.from ? receivedIn(step, 'append-response') : undefined;
       if (response?.success === false) stream.isProbing = true;
       else if (response !== undefined && message.entries.length > 0) stream.isProbing = false;
     } else if (kind === 'snapshot') {
       const stream = this.leadership.streamTo(to, message.to);
-      if (stream.acknowledged >= step.after.durable.log.baseIndex) {
-        const isAcknowledged = stream.acknowledged >= message.snapshot.index;
-        this.waste(isAcknowledged, step, to, 'a snapshot without need');
-      }
+      if (stream.acknowledged >= Math.max(step.after.durable.log.baseIndex, message.snapshot.index))
+        this.waste(step, to, 'a snapshot without need');
       const response = to === step.from ? receivedIn(step, 'append-response') : undefined;
       if (
         response !== undefined &&
         stream.onSnapshotFor(message.snapshot.index, response) > MAX_HASTY_RESENDS
       )
-        this.waste(true, step, to, 'a snapshot again, for a response to an earlier message');
+        this.waste(step, to, 'a snapshot again, for a response to an earlier message');
       stream.onSnapshot(message.snapshot.index, step.now);
     } else {
       const index = awaitedIndexIn(sent);
@@ -103,40 +101,30 @@ export class Replication {
     }
   }
 
-  private checkEntries(step: Step, sent: Sent, stream: PeerStream, append: MessageOf<'append'>): void {
-    const { to, afterSaves } = sent;
-    const { prevIndex, entries } = append;
+  private checkEntries(step: Step, to: number, stream: PeerStream, append: MessageOf<'append'>): void {
+    const { prevIndex } = append;
     const { cause, before } = step;
-    const last = lastIndexOf(before.durable.log);
     if (prevIndex < stream.acknowledged) {
-      this.waste(true, step, to, `entry ${prevIndex + 1}, which it has acknowledged`);
+      this.waste(step, to, `entry ${prevIndex + 1}, which it has acknowledged`);
     } else if (prevIndex < stream.sent && cause !== 'append-response') {
       const isEarly = 4 * (step.now - stream.resentAt) < before.fixed.options.heartbeatInterval;
       stream.resentAt = step.now;
-      this.waste(isEarly, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
+      if (isEarly)
+        this.waste(step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
     } else if (prevIndex < stream.sent) {
       const response = receivedIn(step, 'append-response');
       if (response !== undefined && stream.onResend(prevIndex, response) > MAX_HASTY_RESENDS)
-        this.waste(true, step, to, `entry ${prevIndex + 1} again, for a response to an earlier message`);
+        this.waste(step, to, `entry ${prevIndex + 1} again, for a response to an earlier message`);
     }
-    const possible = Math.min(before.fixed.options.maxAppendEntries, last - prevIndex);
-    if (entries.length < possible && !mayWithhold(step, to, append.to))
-      this.delay(step, to, `sends ${entries.length} entries in an append that has room for ${possible}`);
-    if ((cause === 'command' || cause === 'forward') && afterSaves > 0 && prevIndex === last)
-      this.delay(step, to, 'sends a new entry only after it has saved it');
   }
 
-  private checkEmptyAppend(step: Step, to: number, stream: PeerStream, append: MessageOf<'append'>): void {
+  private checkEmptyAppend(step: Step, to: number, stream: PeerStream): void {
     const count = (this.emptyAppends[to] ?? 0) + 1;
     this.emptyAppends[to] = count;
     const isAwaited =
       stream.awaited.length > 0 && stream.awaited.some((index) => index <= stream.acknowledged);
-    if (count > Number(this.startsRound(step)) + Number(isAwaited)) {
-      const what = 'an append without entries that no heartbeat, read or waiting follower needs';
-      this.waste(this.isOldNews, step, to, what);
-    }
-    if (append.prevIndex < stream.acknowledged && stream.acknowledged >= step.after.durable.log.baseIndex)
-      this.delay(step, to, 'sends a heartbeat that cannot commit all stored entries');
+    if (this.isOldNews && count > Number(this.startsRound(step)) + Number(isAwaited))
+      this.waste(step, to, 'an append without entries that no heartbeat, read or waiting follower needs');
   }
 
   /** Returns whether a step has a reason for a round of heartbeats: its timer, or reads that need confirming. */
@@ -182,13 +170,8 @@ export class Replication {
     if (this.awaitedCommits === 0) this.mayHaveForgotten = false;
   }
 
-  private waste(breaksPromise: boolean, step: Step, to: number, what: string): void {
-    const property = breaksPromise ? 'no-needless-messages' : 'steps-waste-nothing';
-    this.verdicts.fail(property, step, `sends ${this.verdicts.name(to)} ${what}`, to);
-  }
-
-  private delay(step: Step, to: number, what: string): void {
-    this.verdicts.fail('steps-wait-for-nothing', step, what, to);
+  private waste(step: Step, to: number, what: string): void {
+    this.verdicts.fail('no-needless-messages', step, `sends ${this.verdicts.name(to)} ${what}`, to);
   }
 }
 

@@ -1,4 +1,4 @@
-// Properties: no-needless-timers and steps-waste-nothing.
+// Properties: no-needless-timers.
 import type { ControllerState } from '../../../../../core/controller/index.ts';
 import { SECOND } from '../../../../../sim/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
@@ -15,8 +15,6 @@ export class Timers {
   private readonly verdicts: Verdicts;
   /** For each timer: its last expiry, the period that must follow it, and the number of hasty expiries up to it. */
   private readonly last = new Map<Cause, { at: Micros; period: Micros; hasty: number }>();
-  /** What the member knew of its peers and their status after its expiry timer last fired. */
-  private status: ControllerState['status'] | undefined;
 
   /** The last wait after a search, or 0 if the member has heard from a node or logged anything since. */
   private backoff: Micros = 0;
@@ -27,7 +25,7 @@ export class Timers {
 
   /** Checks a step. */
   check(step: Step): void {
-    const { cause, now, was, is } = step;
+    const { cause, now, was } = step;
     if (this.backoff > 0 && (step.notes.length > 0 || cause === 'hello' || cause === 'hello-answer')) {
       this.backoff = 0;
       this.last.delete('discovery timer');
@@ -39,19 +37,8 @@ export class Timers {
     const share = last === undefined || period === 0 ? Infinity : (now - last.at) / last.period;
     const hasty = share < 1 / 3 ? (last?.hasty ?? 0) + 1 : 0;
     this.last.set(cause, { at: now, period, hasty });
-    let isNeedless = share < 1;
-    if (cause === 'expiry timer') {
-      // This timer finds nothing to do only if the timeout for which it was set has been extended or dropped.
-      const isIdle = step.notes.length === 0 && was?.status.leaderReport === is?.status.leaderReport;
-      isNeedless =
-        isIdle &&
-        was?.status.peers === this.status?.peers &&
-        was?.status.leaderReport === this.status?.leaderReport;
-      this.status = is?.status;
-    }
-    if (!isNeedless && hasty < HASTY_EXPIRIES) return;
-    const property = hasty < HASTY_EXPIRIES ? 'steps-waste-nothing' : 'no-needless-timers';
-    this.verdicts.fail(property, step, `wakes up for its ${cause} too often`);
+    if (hasty >= HASTY_EXPIRIES)
+      this.verdicts.fail('no-needless-timers', step, `wakes up for its ${cause} too often`);
   }
 
   /** Returns the shortest wait after a search, which doubles while nothing is found, and leaves room for jitter. */

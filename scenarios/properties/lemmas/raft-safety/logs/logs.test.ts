@@ -7,7 +7,6 @@ import {
   withLeaderRole,
   inTerm,
   noop,
-  options,
   peer,
   preparedDisk,
   put,
@@ -250,27 +249,5 @@ describe('the property bounded-windows, for appends in flight', () => {
       b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, known, peer(3, 0)] }));
       expect(b.violated).toEqual(expected);
     }
-  });
-});
-
-describe('the property departed-are-left', () => {
-  it('fails if a leader still sends heartbeats to a peer long after its removal was committed', () => {
-    const b = fixture();
-    elect(b, 0, [1]);
-    const gone = peer(3, 0, { membershipChange: { kind: 'leaving', index: 3, since: 0 } });
-    const beat = (round: number, known: typeof gone): void => {
-      b.step(0, withLeaderRole(stateOf(b, 0), { round, progress: [undefined, peer(2, 0), known] }));
-    };
-    beat(2, gone);
-    b.pass(2 * options.electionTimeout);
-    beat(3, gone);
-    // A later removal has its own deadline.
-    b.pass(options.electionTimeout);
-    beat(4, peer(3, 0, { membershipChange: { kind: 'leaving', index: 9, since: 0 } }));
-    expect(b.violated).toEqual([]);
-    b.pass(2 * options.electionTimeout + 1);
-    beat(5, peer(3, 0, { membershipChange: { kind: 'leaving', index: 9, since: 0 } }));
-    expect(b.end().violated).toEqual(['departed-are-left']);
-    expect(b.exercised.get('departed-are-left')).toBe(2);
   });
 });
