@@ -1,7 +1,7 @@
 import type { Headline } from '../../sim/index.ts';
 import type { DeclaredProperty, Subject } from './declaration.ts';
-import { PACE_PROPERTIES } from './guarantees/pace/properties.ts';
-import { ACCEPTS_WORK } from './guarantees/recovery/accepts-work.ts';
+import { PACE_PROPERTIES } from './pace/properties.ts';
+import { ACCEPTS_WORK } from './recovery/accepts-work.ts';
 
 /** A line of a summary. The other properties with the same subject support it. */
 interface ClusterHeadline extends Omit<Headline, 'related'> {

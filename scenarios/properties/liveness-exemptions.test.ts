@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { patched } from '../testing/patch.ts';
-import { ResponseDeadlines } from './guarantees/client-operations/response-deadlines.ts';
+import { ResponseDeadlines } from './replication/client-operations/response-deadlines.ts';
 import type { ClusterContext } from './cluster.ts';
-import { LeaderLiveness } from './guarantees/single-leader/leader-liveness.ts';
+import { LeaderLiveness } from './leadership/leader-liveness.ts';
 import { context } from './testing/builders.ts';
 import { partial } from './testing/checker-cases.ts';
 

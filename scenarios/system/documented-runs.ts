@@ -4,7 +4,7 @@ import type { Scenario } from '../input/file/scenario.ts';
 import { printScenario } from '../input/file/scenario-schema.ts';
 import { generateRun } from '../runs/generate/generate-run.ts';
 import { livenessExemptions } from '../properties/bounds.ts';
-import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
+import { ACCEPTS_WORK } from '../properties/recovery/accepts-work.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { hasPeer } from '../nodes/raft-cluster/states.ts';
 import { memberName } from '../nodes/raft-cluster/system.ts';

@@ -36,7 +36,7 @@ import {
   validatePropertyIds,
 } from './known-properties.ts';
 import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
-import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
+import { ACCEPTS_WORK } from '../properties/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { TIER_SUCCESSORS } from '../properties/former-ids.ts';
 import { requiredBy } from '../input/file/exercise.ts';

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { DOCUMENTED_LATENCY, areTimeoutsSufficient, leadersAreSteady } from '../../properties/bounds.ts';
 import type { ClusterContext } from '../../properties/cluster.ts';
-import { isCalm } from '../../properties/guarantees/status-convergence/slow-network.ts';
+import { isCalm } from '../../properties/status/slow-network.ts';
 import { slowestNetwork } from './regions.ts';
 
 /**

@@ -11,7 +11,7 @@ import { MessageFormatter } from './message-labels.ts';
 import { operatorResponses } from './operator-responses.ts';
 import { ClusterNarrator } from './story/cluster-narrator.ts';
 import { raftFacts } from './story/raft-facts.ts';
-import { PACE_PROPERTIES } from '../../properties/guarantees/pace/properties.ts';
+import { PACE_PROPERTIES } from '../../properties/pace/properties.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */

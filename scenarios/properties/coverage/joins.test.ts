@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MembershipNote } from '../../../core/controller/index.ts';
-import { STEPS } from '../guarantees/join-validation/join-progress.ts';
-import type { JoinStep } from '../guarantees/join-validation/join-progress.ts';
+import { STEPS } from '../joining/join-progress.ts';
+import type { JoinStep } from '../joining/join-progress.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { joinCoverage } from './joins.ts';
 import { SILENT, partial, testCases } from '../testing/checker-cases.ts';

@@ -2,8 +2,8 @@ import type { MembershipNote } from '../../../core/controller/index.ts';
 import { isMembershipPayload } from '../../nodes/raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { STEPS } from '../guarantees/join-validation/join-progress.ts';
-import type { JoinStep } from '../guarantees/join-validation/join-progress.ts';
+import { STEPS } from '../joining/join-progress.ts';
+import type { JoinStep } from '../joining/join-progress.ts';
 import { sometimes } from './coverage.ts';
 import { canExchange } from '../availability/conditions.ts';
 

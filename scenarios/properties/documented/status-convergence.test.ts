@@ -7,7 +7,7 @@ import {
   listingControllers,
   withNetwork,
   reportOf,
-} from '../guarantees/status-convergence/testing/status-fixture.ts';
+} from '../status/testing/status-fixture.ts';
 import { partial } from '../testing/checker-cases.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 

@@ -5,7 +5,7 @@ import {
   deliverHeartbeats,
   listingControllers,
   withNetwork,
-} from '../guarantees/status-convergence/testing/status-fixture.ts';
+} from '../status/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { BUSY, HELD_UP, NEWER_CUT, SLOW_LINK, SUSPENDED } from './status-exemptions.ts';

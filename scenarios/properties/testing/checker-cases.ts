@@ -4,7 +4,7 @@ import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
 import { Connectivity } from '../availability/connectivity.ts';
-import { Checkers } from '../lemmas/raft-safety/checkers.ts';
+import { Checkers } from '../replication/raft-safety/checkers.ts';
 import { asLeader, context, follower, noop, preparedDisk, withEntries } from './builders.ts';
 import { FakeWorld } from './fake-world.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { patched } from '../../testing/patch.ts';
 import { preparedDisk } from '../testing/builders.ts';
 import { isInitialised } from './disk-state.ts';
-import { BLANK_DISK } from '../guarantees/join-validation/testing/disks.ts';
+import { BLANK_DISK } from '../joining/testing/disks.ts';
 
 it('counts any trace of a cluster as initialization', () => {
   expect([undefined, BLANK_DISK].map(isInitialised)).toEqual([false, false]);

@@ -3,7 +3,7 @@ import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Goal, Obstacle } from '../../../sim/checks/property/acceptance-result.ts';
 import type { Routine } from '../../../sim/world/spec/acceptance.ts';
 import type { ClusterMonitor } from '../../properties/cluster.ts';
-import { isServerUp } from '../../properties/guarantees/leader-endpoint/balancer-routing.ts';
+import { isServerUp } from '../../properties/leader-endpoint/balancer-routing.ts';
 import { balancerNode, balancerOf } from '../../properties/tracking/balancer-of.ts';
 import type { ClientOperation } from '../../nodes/raft-cluster/client-state.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';

@@ -2,7 +2,7 @@ import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Goal } from '../../../sim/checks/property/acceptance-result.ts';
 import type { Routine } from '../../../sim/world/spec/acceptance.ts';
 import { everywhereWithin } from '../../properties/bounds.ts';
-import { LogGrowth } from '../../properties/guarantees/recovery/settled.ts';
+import { LogGrowth } from '../../properties/recovery/settled.ts';
 import { powerOff } from './phase.ts';
 import type { Phase } from './phase.ts';
 

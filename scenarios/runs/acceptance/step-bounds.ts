@@ -9,7 +9,7 @@ import {
   leadersAreSteady,
 } from '../../properties/bounds.ts';
 import type { ClusterContext } from '../../properties/cluster.ts';
-import { markingTimes, requestTimes } from '../../properties/guarantees/leader-change/service-bounds.ts';
+import { markingTimes, requestTimes } from '../../properties/leadership/leader-change/service-bounds.ts';
 import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
 
 /** The times that the parts of an acceptance phase may take, in microseconds. They follow from the run's settings. */

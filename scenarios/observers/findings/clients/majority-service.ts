@@ -4,7 +4,7 @@ import { addServed } from '../../../../sim/runs/results/served-counts.ts';
 import { Availability, clipped, isInjectedOutage } from '../../../properties/availability/availability.ts';
 import { leaderReturnsWithin } from '../../../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../../../properties/cluster.ts';
-import { markingTimes, requestTimes } from '../../../properties/guarantees/leader-change/service-bounds.ts';
+import { markingTimes, requestTimes } from '../../../properties/leadership/leader-change/service-bounds.ts';
 import { OpenRequests, isReadOrWrite } from '../../../properties/tracking/open-requests.ts';
 import type { ClientRequest, RequestListener } from '../../../properties/tracking/open-requests.ts';
 import type { ClientOutcome } from '../../../nodes/raft-cluster/client-state.ts';

@@ -1,7 +1,7 @@
 import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, Payload, View } from '../../cluster.ts';
-import { TIMERS } from '../../lemmas/steps/step.ts';
+import { TIMERS } from '../../steps/step.ts';
 import { MESSAGE_KINDS } from './message-kinds.ts';
 import type { Cause, Sent, Step } from './step.ts';
 

@@ -2,7 +2,7 @@ import type { ControllerMessage, ControllerState } from '../../../../core/contro
 import type { Micros } from '../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../../cluster.ts';
-import type { Timer } from '../../lemmas/steps/step.ts';
+import type { Timer } from '../../steps/step.ts';
 
 /** The input of a step: the kind of a message or request, or a timer. */
 export type Cause = Payload['kind'] | `${Timer} timer`;

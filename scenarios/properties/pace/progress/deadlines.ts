@@ -1,0 +1,90 @@
+import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import type { ClusterContext } from '../../cluster.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
+import type { Verdicts } from '../verdicts.ts';
+import type { SaveTimes } from './save-times.ts';
+
+/** A piece of a member's work that has made no progress for some time. */
+export interface Work {
+  readonly node: number;
+  /** The other members that it needs. */
+  readonly peers: readonly number[];
+  /** What the member has not done, as a past participle with its objects. */
+  readonly what: string;
+  /** The true time of its last progress. */
+  readonly since: Micros;
+  /** The time that its timers and round trips take, without saves. */
+  readonly within: Micros;
+  /** Replaces {@link TOLERANCE} for work whose schedule is long, or that a periodic task would complete before that. */
+  readonly tolerance?: number | undefined;
+}
+
+/** The factor by which the guarantee lets work exceed its schedule, which leaves room for back-offs and other timer ranges. */
+const TOLERANCE = 4;
+
+/** Decides whether work is overdue. Its time counts only while its members are undisturbed and not saving. */
+export class Deadlines {
+  private readonly verdicts: Verdicts;
+  private readonly connectivity: Connectivity;
+  private readonly saves: SaveTimes;
+  /** The factor by which a timer may be late on a clock that still counts as accurate. */
+  private readonly slowestClock: number;
+  /** The true time at which each piece of work was first seen in its present state, at this sample and the last. */
+  private seen = new Map<string, Micros>();
+  private seenBefore = new Map<string, Micros>();
+
+  constructor(context: ClusterContext, verdicts: Verdicts, connectivity: Connectivity, saves: SaveTimes) {
+    this.verdicts = verdicts;
+    this.connectivity = connectivity;
+    this.saves = saves;
+    this.slowestClock = 1 / (1 - context.options.clockDriftPpm / 1e6);
+  }
+
+  /** Begins a sample. Work that it does not see again is forgotten. */
+  beginSample(): void {
+    if (this.seen.size + this.seenBefore.size === 0) return;
+    this.seenBefore = this.seen;
+    this.seen = new Map();
+  }
+
+  /** Returns the true time since which every sample has seen the work in the state that `key` describes. */
+  unchangedSince(key: string): Micros {
+    const since = this.seenBefore.get(key) ?? this.verdicts.view.now;
+    this.seen.set(key, since);
+    return since;
+  }
+
+  /** Returns whether more than `within` has passed since a time. If not, there is no need to describe the work. */
+  hasPassed(since: Micros, within: Micros): boolean {
+    return this.verdicts.view.now - since > within;
+  }
+
+  /** Reports a violation if the work has had its time. */
+  check({ node, peers, what, since, within, tolerance = TOLERANCE }: Work): void {
+    const { view, report } = this.verdicts;
+    const needed = Math.ceil(tolerance * within * this.slowestClock) + 2;
+    // The latest start of a period that has the needed time besides the saves that took place in it.
+    let from = view.now - needed;
+    for (let saving = 0; from >= since; from = view.now - needed - saving) {
+      const start = from;
+      const total = [node, ...peers].reduce((sum, each) => sum + this.saves.since(each, start), 0);
+      if (total === saving) break;
+      saving = total;
+    }
+    if (from < since || ![node, ...peers].every((each) => this.isCalm(node, each, from))) return;
+    report.violate('work-gets-done', {
+      node,
+      message: `${view.name(node)} has not ${what}, although nothing has kept it from that.`,
+      expected: `progress within ${durationOfMicros(view.now - from)}`,
+      seen: `none for ${durationOfMicros(view.now - since)}`,
+      others: peers,
+      since: from,
+    });
+  }
+
+  /** Returns whether two members, or one, have been undisturbed since a true time. */
+  isCalm(node: number, peer: number, from: Micros): boolean {
+    return this.connectivity.heldSince('steady', node, peer, from);
+  }
+}

@@ -1,0 +1,72 @@
+import { violationOf } from '../../../sim/checks/acceptance/missed-goal.ts';
+import type { AcceptanceResult } from '../../../sim/checks/property/acceptance-result.ts';
+import { livenessExemptions } from '../bounds.ts';
+import type { ClusterContext, ClusterFamily, Reporter, View } from '../cluster.ts';
+import { declared } from '../declaration.ts';
+
+/** The id of the property that the whole acceptance phase succeeds. */
+export const ACCEPTS_WORK = 'accepts-work';
+
+const PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' }, [
+  {
+    id: ACCEPTS_WORK,
+    sentence:
+      'In the acceptance phase, the cluster recovers from the faults, and each step of the routine succeeds within a bound that follows from the settings.',
+    requirements: ['C4', 'S0.7', 'S3.3'],
+    kind: 'eventually',
+  },
+]);
+
+/** By the name of a goal: the measure of its duration, and the narrower property that it also decides. */
+const GOALS: ReadonlyMap<string, { readonly measure?: string; readonly property?: string }> = new Map([
+  ['recovery', { property: 'recovers' }],
+  ['write', { measure: 'acceptanceWriteMs', property: 'serves' }],
+  ['read', { measure: 'acceptanceReadMs', property: 'serves' }],
+  ['transfer', { measure: 'acceptanceTransferMs' }],
+  ['join', { measure: 'acceptanceJoinMs' }],
+  ['removal', { measure: 'acceptanceRemovalMs' }],
+  ['failover', { measure: 'acceptanceFailoverMs' }],
+  ['handover-write', { measure: 'acceptanceBalancerMs', property: 'handover-serves-clients' }],
+  ['failover-write', { measure: 'acceptanceBalancerMs', property: 'failover-serves-clients' }],
+]);
+
+/** Returns the family that judges the results of the acceptance phase, which `scenarios/runs/acceptance/` performs. */
+export function acceptsWork(context: ClusterContext): ClusterFamily {
+  return {
+    name: 'acceptance',
+    properties: PROPERTIES,
+    measuresFor: [...GOALS.values()].flatMap(({ property }) => property ?? []),
+    monitor(view, report) {
+      if (context.acceptance === undefined) return {};
+      const exemptions = livenessExemptions(context);
+      if (exemptions.length > 0) report.exempt?.(ACCEPTS_WORK, exemptions.join(', '));
+      let completedSteps = 0;
+      return {
+        onAcceptance(result) {
+          if (result.kind === 'completed') completedSteps += 1;
+          judge(result, view, report);
+        },
+        // A routine that another violation has cut short earns no tick.
+        onEnd: () => report.exercise(ACCEPTS_WORK, completedSteps),
+      };
+    },
+  };
+}
+
+function judge(result: AcceptanceResult, view: View, report: Reporter): void {
+  if (result.kind !== 'reached' && result.kind !== 'missed') {
+    report.share('acceptanceStepsDone', result.kind === 'completed' ? 1 : 0, 1);
+    // After a quiet period, the monitor of `recovers` has measured the recovery.
+    if (result.kind === 'completed' && result.step === 'recover' && view.plannedEnd === view.recoveryFrom)
+      report.measure('recoveryMs', Math.round((view.now - view.recoveryFrom) / 1000));
+    return;
+  }
+  const { measure, property } = GOALS.get(result.goal.name) ?? {};
+  if (property !== undefined) report.exercise(property);
+  if (result.kind === 'missed') {
+    report.exercise(ACCEPTS_WORK);
+    // The first of the two that is selected fails.
+    if (property !== undefined) report.violate(property, { ...violationOf(result), protects: ACCEPTS_WORK });
+    report.violate(ACCEPTS_WORK, violationOf(result));
+  } else if (measure !== undefined) report.measure(measure, Math.round((view.now - result.since) / 1000));
+}

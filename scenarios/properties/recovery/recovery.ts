@@ -1,0 +1,314 @@
+import { isMember } from '../../../core/raft/index.ts';
+import { MILLISECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
+import {
+  everywhereWithin,
+  leaderReturnsWithin,
+  leadersAreSteady,
+  isLivenessChecked,
+  longestRoundTrip,
+} from '../bounds.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
+import { hasWorkingMajority } from '../availability/majority.ts';
+import { Connectivity } from '../availability/connectivity.ts';
+import { UnservedOperations } from './unserved-operations.ts';
+import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
+import type { Obstacle } from '../../../sim/checks/property/acceptance-result.ts';
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { isUp } from '../../nodes/balancer/server-health.ts';
+import { BALANCER } from '../../nodes/raft-cluster/system.ts';
+import { balancerOf } from '../tracking/balancer-of.ts';
+import { declared } from '../declaration.ts';
+
+/** The property that {@link recovery} checks. */
+const RECOVERY = declared({ tier: 'guarantee', subject: 'cluster' }, [
+  {
+    id: 'recovers',
+    sentence:
+      'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client has its response, a new write and a linearizable read are served to every client that requests them, the term no longer grows, and no backlog remains.',
+    requirements: ['C4', 'S0.7', 'S3.3'],
+    kind: 'eventually',
+  },
+]);
+
+/** Returns the family with the property that the cluster recovers once the faults are over. */
+export function recovery(context: ClusterContext): ClusterFamily {
+  return {
+    name: 'recovery',
+    properties: RECOVERY,
+    monitor: (view, report) =>
+      hasQuietPeriod(context, view) ? new RecoveryMonitor(context, view, report) : {},
+  };
+}
+
+/** Without a quiet period before it, the acceptance phase alone decides the property. */
+function hasQuietPeriod({ acceptance }: ClusterContext, view: View): boolean {
+  return acceptance === undefined || acceptance.from > view.recoveryFrom;
+}
+
+/** The shortest interval between checks, which limits the precision of `recoveryMs`. */
+const MIN_CHECK_INTERVAL = 100 * MILLISECOND;
+
+/**
+ * The number of times that the monitor checks the cluster during the time allowed for recovery. There are
+ * fewer checks if they would be closer than {@link MIN_CHECK_INTERVAL}.
+ */
+const CHECKS_PER_BOUND = 100;
+
+/**
+ * The factor by which checks become rarer once the cluster has one leader and equal members, until a client
+ * starts an operation.
+ */
+const SETTLED_SLOWDOWN = 10;
+
+/**
+ * Checks the cluster periodically from the end of the faults, which also measures the recovery time. The
+ * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
+ * once after both the time limit and the start of the last client operation.
+ *
+ * The periodic checks only record what they find. A violation is reported at the end of the quiet period.
+ */
+class RecoveryMonitor implements ClusterMonitor {
+  readonly sendsOf = ['timeout-now'];
+  private readonly view: View;
+  private readonly report: Reporter;
+  readonly parts: readonly ClusterMonitor[];
+  private readonly connectivity: Connectivity;
+  private readonly unserved: UnservedOperations;
+  private readonly isChecked: boolean;
+  private readonly expectsSteadyLeader: boolean;
+  private readonly bound: number;
+  private readonly settlingTime: number;
+  private readonly checkInterval: number;
+  private readonly growth: LogGrowth;
+  private readonly time: RecoveryTime;
+  /**
+   * The true time from which everything works again. `due` is the time by which a leader must be back.
+   * `onConditions` can postpone both until `term` is set, and keeps `unserved.due` equal to `due`.
+   */
+  private from: number;
+  private due: number;
+  /**
+   * The highest term at the time by which a leader had to be back after the faults, or -1 before that time.
+   */
+  private term = -1;
+  /**
+   * Whether a leader has sent TimeoutNow, the only kind in `sendsOf`. Such a transfer excuses a higher term.
+   * When `term` is set, it stays true only for a transfer that is still in progress.
+   */
+  private handedOver = false;
+  /** The highest term in which a leader has sent TimeoutNow. */
+  private handedOverIn = -1;
+  /**
+   * The true time of the first check from `due` on that found the cluster settled, or -1. If a client starts
+   * an operation later, the next check decides again.
+   */
+  private settledAt = -1;
+  /** Why the cluster was not settled. It is null exactly while `settledAt` is not -1. */
+  private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
+  /** The true time of the next check. */
+  private nextCheckAt: number;
+  /** The last true time before the acceptance phase, or Infinity if the quiet period lasts until the run ends. */
+  private readonly quietUntil: Micros;
+
+  constructor(context: ClusterContext, view: View, report: Reporter) {
+    const { options, profile } = context;
+    this.view = view;
+    this.report = report;
+    this.connectivity = Connectivity.of(context, view);
+    this.isChecked = isLivenessChecked(context);
+    this.expectsSteadyLeader = leadersAreSteady(context);
+    this.bound = leaderReturnsWithin(context);
+    const roundTrip = longestRoundTrip(context);
+    this.settlingTime =
+      2 * options.heartbeatTimeout +
+      8 * options.heartbeatInterval +
+      10 * (roundTrip + 4 * profile.disk.latency[1]);
+    this.checkInterval = Math.max(MIN_CHECK_INTERVAL, Math.ceil(this.bound / CHECKS_PER_BOUND));
+    this.growth = new LogGrowth(everywhereWithin(context));
+    this.time = new RecoveryTime(this.settlingTime + SETTLED_SLOWDOWN * this.checkInterval);
+    this.from = view.recoveryFrom;
+    this.due = this.from + this.bound;
+    this.unserved = new UnservedOperations(context, view, this.due);
+    this.parts = [this.connectivity, this.unserved.requests];
+    this.nextCheckAt = this.from;
+    this.quietUntil = (context.acceptance?.from ?? Infinity) - 1;
+    if (this.isChecked) report.wakeAt(this.from);
+  }
+
+  /** Checks soon after an operation, because with random message loss the cluster may be settled only briefly. */
+  onRequest(_node: number, _id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'operation' && this.term >= 0) this.checkBy(this.view.now + this.checkInterval);
+  }
+
+  onSend(_from: number, _to: number, payload: Payload): void {
+    this.handedOver = true;
+    if (payload.kind === 'timeout-now') this.handedOverIn = Math.max(this.handedOverIn, payload.term);
+  }
+
+  onLost(from: number, to: number): void {
+    if (!this.isChecked) return;
+    this.unserved.onMessageLost(from);
+    this.unserved.onMessageLost(to);
+  }
+
+  onConditions(): void {
+    if (this.view.now < this.view.recoveryFrom || this.term >= 0) return;
+    const { clearFrom } = this.connectivity;
+    if (clearFrom <= this.view.now || clearFrom <= this.from) return;
+    // On ordered links, messages that were sent while they were slow have yet to arrive.
+    this.from = clearFrom;
+    this.due = this.from + this.bound;
+    this.unserved.due = this.due;
+  }
+
+  onWake(): void {
+    const { now } = this.view;
+    // An earlier check has replaced this wake-up.
+    if (now < this.nextCheckAt) return;
+    if (now >= this.quietUntil) {
+      this.nextCheckAt = Infinity;
+      if (now === this.quietUntil) this.conclude();
+      return;
+    }
+    const isPastBound = now >= this.due;
+    if (isPastBound && this.term < 0) {
+      this.term = this.highestTerm();
+      this.handedOver = this.handedOverIn >= this.term;
+    }
+    const settled = this.checkSettled(isPastBound);
+    const next = now + (settled ? SETTLED_SLOWDOWN * this.checkInterval : this.checkInterval);
+    this.nextCheckAt = Infinity;
+    this.checkBy(Math.min(next, isPastBound ? Infinity : this.due, this.quietUntil));
+  }
+
+  private checkBy(at: number): void {
+    if (at >= this.nextCheckAt) return;
+    this.nextCheckAt = at;
+    this.report.wakeAt(at);
+  }
+
+  onEnd(): void {
+    if (this.quietUntil === Infinity) this.conclude();
+  }
+
+  private conclude(): void {
+    const { view } = this;
+    // Nothing can be checked if the run ends too early, or if no majority is connected.
+    if (!this.isChecked || this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
+    if (!hasWorkingMajority(view, this.connectivity, this.from)) return;
+    this.checkSettled(true);
+    this.report.exercise('recovers');
+    const reasons: Obstacle[] = [];
+    if (this.settledAt < 0 && this.missing !== null) reasons.push(this.missing);
+    const grown = this.highestTerm();
+    if (this.expectsSteadyLeader && !this.handedOver && grown > this.term) {
+      reasons.push({
+        nodes: [],
+        what: `the term has grown from ${this.term} to ${grown} since a leader was due`,
+      });
+    }
+    reasons.push(...this.unserved.outstanding());
+    if (reasons.length === 0) {
+      if (this.time.from >= 0) {
+        this.report.measure('recoveryMs', Math.round((this.time.from - view.recoveryFrom) / 1000));
+      }
+      return;
+    }
+    const balancer = describeIdleBalancer(view);
+    if (balancer !== null) reasons.unshift({ nodes: [], what: balancer });
+    this.report.violate('recovers', {
+      node: null,
+      message: `The cluster has not recovered ${view.now - view.recoveryFrom} µs after the last fault.`,
+      expected: 'a settled cluster, and clients that are served',
+      seen: reasons.map(({ what }) => what).join('; '),
+      since: view.recoveryFrom,
+      subject: reasons.flatMap(({ nodes }) => nodes.map((node) => view.name(node))),
+      ...(reasons[0] === undefined ? {} : { cause: reasons[0].what }),
+    });
+  }
+
+  /**
+   * Returns whether the cluster is settled now: it has one leader with a lease, no change in flight, and
+   * equal members. After the time limit, one such check since the last client operation is enough for the
+   * property.
+   */
+  private checkSettled(isPastBound: boolean): boolean {
+    const { now } = this.view;
+    const missing = whyUnsettled(this.view, reachabilityIn(this.view, this.connectivity), this.growth);
+    this.time.record(now, missing === null, this.highestTerm(), this.handedOver);
+    if (isPastBound && (this.settledAt < 0 || this.unserved.lastStartedAt > this.settledAt)) {
+      this.missing = missing;
+      this.settledAt = missing === null ? now : -1;
+    }
+    return missing === null;
+  }
+
+  private highestTerm(): number {
+    let highest = 0;
+    for (let node = 0; node < this.view.nodeCount; node += 1) {
+      const state = asMember(this.view.state(node));
+      if (state !== undefined && isMember(state)) highest = Math.max(highest, state.durable.term);
+    }
+    return highest;
+  }
+}
+
+/**
+ * Returns a description of a load balancer that has marked all servers down, so that it serves no client, or
+ * null.
+ */
+function describeIdleBalancer(view: View): string | null {
+  const balancer = balancerOf(view);
+  if (balancer === undefined) return null;
+  const { settings } = balancer.fixed;
+  const { inter, timeout = inter } = settings;
+  if (balancer.backends.some(({ health }) => isUp(health, settings))) return null;
+  return `${BALANCER} considers all servers down: their health checks fail, or take longer than ${durationOfMicros(timeout)}`;
+}
+
+/**
+ * Determines from periodic checks when a cluster settled for good. Client operations unsettle it briefly all
+ * the time, which is not a relapse; a new term or a lasting disturbance is one.
+ */
+export class RecoveryTime {
+  /**
+   * The longest time, in microseconds, for which members may differ because of ordinary client operations
+   * before the recovery counts as starting again.
+   */
+  private readonly tolerance: Micros;
+  /**
+   * The true time since which the cluster counts as recovered: that of the first check that found it settled
+   * after the last new term or lasting disturbance. It is -1 if there is none.
+   */
+  from: Micros = -1;
+  /** The time of the last settled check. `term` is the highest term at that time. */
+  private seen: Micros = -1;
+  private term = -1;
+
+  constructor(tolerance: Micros) {
+    this.tolerance = tolerance;
+  }
+
+  /**
+   * Records a check: whether the cluster was settled, its highest term, and whether a transfer may have
+   * raised that term.
+   */
+  record(now: Micros, settled: boolean, term: number, handedOver: boolean): void {
+    if (this.from >= 0 && (this.hasRelapsed(now) || (term > this.term && !handedOver))) this.from = -1;
+    if (!settled) return;
+    if (this.from < 0) this.from = now;
+    this.seen = now;
+    this.term = term;
+  }
+
+  /**
+   * Returns whether the members have differed, or lacked a leader, for longer than ordinary client operations
+   * can explain.
+   */
+  private hasRelapsed(now: Micros): boolean {
+    return now - this.seen > this.tolerance;
+  }
+}
