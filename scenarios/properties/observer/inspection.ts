@@ -52,7 +52,7 @@ export function episodesOf(
 ): readonly LeaderlessEpisode[] {
   const running = asController(state);
   const response = running && responseOf(running, EPISODES, now);
-  return response?.kind === 'episodes' ? response.episodes : [];
+  return response?.kind === 'episodes' && response.tag === EPISODES.tag ? response.episodes : [];
 }
 
 /** Returns whether the status or the body of a controller's leader endpoint claims leadership at this local time. */
