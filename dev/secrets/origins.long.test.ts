@@ -40,10 +40,11 @@ it('leaks no credential of a source file, a table or a command, and replays afte
   await expectRun(project, 0, 'show reports/out/desk-system-1/trace.jsonl --export perfetto');
   const kept = project.find(/^regressions.*yaml$/);
   for (const text of PUBLIC) expect(project.read(kept)).toContain(text);
-  writeTree(project.folder, {
-    'literals.mjs': `const first2 = 'Pear-harbor-cotton';\n${literals('rotated-1')}`,
-  });
-  await expectRun(project, 1, `--scenario ${kept} --no-shrink --out kept`, 'VIOLATED  the-desk-is-discreet');
+  const rerun = `--scenario ${kept} --no-shrink --out kept`;
+  writeTree(project.folder, { 'literals.mjs': `const first2 = 'Pear-harbor-cotton';\n${literals()}` });
+  await expectRun(project, 1, rerun, 'VIOLATED  the-desk-is-discreet');
+  writeTree(project.folder, { 'literals.mjs': literals('rotated-1') });
+  await expectRun(project, 2, rerun, 'it needs the secret KEY_');
   expect(project.leaks(...ORIGINS)).toEqual([]);
 });
 

@@ -12,9 +12,10 @@ import {
 import { isLocator } from './locators.ts';
 import { Masker } from './markers.ts';
 import { Origins } from './origins.ts';
-import { hideCredentials } from './positions.ts';
+import { credentialsIn, hideCredentials } from './positions.ts';
 import {
   isCredentialName,
+  isWord,
   looksGenerated,
   mayNameSecretFile,
   partsOf,
@@ -89,6 +90,7 @@ export class KnownSecrets {
   private readonly located = new Map<string, string>();
   /** The values of the locators that have been looked up. */
   private readonly ofLocators = new Map<string, string | undefined>();
+  private readonly shownMaskers = new WeakMap<Masker, Masker>();
   private ofEnvironment: Variables = {};
   private cached: { masker?: Masker; declared?: Masker; values?: ReadonlyMap<string, string> } = {};
 
@@ -131,8 +133,11 @@ export class KnownSecrets {
   /** Adds the requests of a system, as JSON. Loading it gives their credentials again, wherever it gets them from. */
   addRequests(json: string, nodes: readonly string[]): void {
     this.seen.addPublic(nodes);
-    this.seen.learn(json, true);
-    this.origins.addText(resolve(this.directory, REQUESTS), json);
+    const values = credentialsIn(json, true);
+    for (const value of values) this.seen.add(value);
+    // The JSON may have a value only escaped or encoded.
+    const decoded = values.map((value) => `\ncredential\t${value}`).join('');
+    this.origins.addText(resolve(this.directory, REQUESTS), json + decoded);
     this.ofLocators.clear();
   }
 
@@ -280,10 +285,10 @@ export class KnownSecrets {
   /** A readable value is public if the source code has it too, unless it serves as a credential there or by its name. */
   private isPublic({ name, value }: Part): boolean {
     if (looksGenerated(value)) return false;
-    const isWord = WORD.test(value);
-    if (!isWord && (isCredentialName(name) || name.includes('.'))) return false;
+    const isName = WORD.test(value);
+    if (!isName && (isCredentialName(name) || name.includes('.'))) return false;
     const texts = this.sourcesWith(value);
-    if (isWord) return texts.some((text) => new RegExp(`\\b${value}\\b`).test(text));
+    if (isName) return texts.some((text) => new RegExp(`\\b${value}\\b`).test(text));
     const isCredentialIn = (text: string): boolean =>
       hideCredentials(text).split(value).length < text.split(value).length;
     const isQuotedIn = (text: string): boolean =>
@@ -298,6 +303,14 @@ export class KnownSecrets {
 
   get masker(): Masker {
     return (this.cached.masker ??= new Masker(this.all()));
+  }
+
+  /** Leaves the words and ids that are secret only because an input has them in a credential's position. */
+  get shownMasker(): Masker {
+    return this.shownMaskers.getOrInsertComputed(this.masker, (masker) => {
+      const left = new Set(this.located.keys().filter((value) => this.seen.isAmbiguous(value)));
+      return left.size === 0 ? masker : new Masker(this.all().filter(({ value }) => !left.has(value)));
+    });
   }
 
   /** Knows only the secrets that every command knows, whatever its runs have shown. */
@@ -335,6 +348,7 @@ export class KnownSecrets {
   private locate(locator: string, file: string, name: string): string | undefined {
     const value = this.ofLocators.getOrInsertComputed(locator, () => this.origins.valueOf(file, locator));
     if (value !== undefined && !this.located.has(value)) {
+      if (isWord(value)) this.seen.add(value);
       this.used.add(value);
       this.located.set(value, name);
       delete this.cached.masker;

@@ -7,13 +7,19 @@ const LOCATOR = locatorOf('open-sesame', TEXT);
 
 it.each([
   ['another password is added', `const bob = { password: 'shut-sesame' };\n${TEXT}`, [], 'open-sesame'],
-  ['its name and quotes change', 'const word = "open-sesame";', [], 'open-sesame'],
+  ['its quotes change', 'const password = "open-sesame";', [], 'open-sesame'],
+  ['only its short digest is left to go by', 'const word = "open-sesame";', [], undefined],
   ['it moves to another file', '', ['nothing here', TEXT], 'open-sesame'],
-  ['it is rotated', TEXT.replace('open-sesame', 'a-longer-one'), [], 'a-longer-one'],
-  ['two others may have replaced it', "password: 'first-1', password: 'second-2'", [], undefined],
+  ['another password is left', "login({ password: 'wrong-password' })", [], undefined],
+  ['a variable takes its place', 'const ann = { password: `${process.env.WORD}` };', [], undefined],
   ['it is removed', "const url = 'http://shop/orders';", [], undefined],
 ])('finds the right value, or none, if %s', (_, text, others, value) => {
   expect(locate(LOCATOR, text, () => others)).toBe(value);
+});
+
+it('finds a generated value under another name', () => {
+  const key = 'a8f3k2m9x7q1w5e4r6t0';
+  expect(locate(locatorOf(key, `'Bearer ${key}'`), `const key = '${key}';`, () => [])).toBe(key);
 });
 
 it('takes no part of a word for a value', () => {

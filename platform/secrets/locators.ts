@@ -7,8 +7,8 @@ import { looksGenerated } from './recognise.ts';
  *
  *   KEY_7C1_20_3FA    a digest of the word before the value, the value's length, and a digest of the value
  *
- * The value's digest survives edits of the text, and the word's survives a rotation. Both are too short to confirm the
- * guess of a password.
+ * The digest of a readable value is too short to confirm the guess of a password. Other words of a project therefore
+ * share it, and the word before the value tells them apart.
  */
 
 const LOCATOR = /^KEY_([\dA-F]{3})_(\d+)_([\dA-F]{3,})$/;
@@ -24,6 +24,9 @@ const VALUES = [
   /(?<=[=:])[^\s"'`]{6,}/g,
   /(?<=:)[^\s"'`@/]{6,}(?=@)/g,
   /[^\r\n\t,;]{6,}/g,
+  /(?<=')[^'\\\r\n]{6,}(?=')/g,
+  /(?<==)[^\s"'`&]{6,}/g,
+  /(?<=\t)[^\r\n]{6,}/g,
 ];
 
 interface Candidate {
@@ -74,23 +77,16 @@ export function locatorOf(value: string, text: string): string | null {
 
 /**
  * Returns the value of a locator. `text` is the one that it was made for. The value may since have moved, also to one
- * of the `others`, or have been replaced in its place.
+ * of the `others`. What stands in its former place is never taken for it, because that may be any text.
  */
 export function locate(locator: string, text: string, others: () => readonly string[]): string | undefined {
   const [, context, length, digest = ''] = LOCATOR.exec(locator) ?? [];
-  const hasValue = ({ value }: Candidate): boolean =>
-    value.length === Number(length) && digestOf(value, digest.length) === digest;
-  const hasContext = (candidate: Candidate): boolean => candidate.context() === context;
-  const candidates = candidatesIn(text);
-  const alike = candidates.filter(hasValue);
-  return (
-    alike.find(hasContext)?.value ??
-    soleValue(alike) ??
-    soleValue(
-      others()
-        .flatMap((other) => candidatesIn(other).filter(hasValue))
-        .filter((each) => digest.length >= DIGITS.generated || hasContext(each)),
-    ) ??
-    soleValue(candidates.filter(hasContext))
-  );
+  const matchesIn = (each: string): readonly Candidate[] =>
+    candidatesIn(each).filter(
+      (candidate) =>
+        candidate.value.length === Number(length) &&
+        digestOf(candidate.value, digest.length) === digest &&
+        (digest.length >= DIGITS.generated || candidate.context() === context),
+    );
+  return soleValue(matchesIn(text)) ?? soleValue(others().flatMap(matchesIn));
 }

@@ -47,6 +47,7 @@ it.each([
   `{"nextPageToken":"${GENERATED}","lockToken":"${GENERATED}","key":"${GENERATED}"}`,
   '{"password":"must be longer","token":"expired","secret":"((secret:API_KEY))","fencingToken":"17"}',
   'update users set password = $1, token_expires = now()',
+  'update users set password=$1,name=$2',
   '["password","created_at"]',
   `/items?cursor=${GENERATED}&of=65a1b2c3d4e5f6a7b8c9d0e1&since=2026-01-02T03:04:05Z`,
   'the Basic settings…',
@@ -63,6 +64,38 @@ it.each([
   [`{"token":"${GENERATED}…","credentials":"keys/shop.json","password":"wrong"}`, []],
 ])('finds the whole credentials of the request %j', (text, values) => {
   expect(credentialsIn(text, true)).toEqual(values);
+});
+
+it('finds any password in a form, in JSON and in a multipart body, however the request is held', () => {
+  const bodiesOf = (password: string) => [
+    new URLSearchParams({ user: 'ann', 'user[password]': password }).toString(),
+    JSON.stringify({ user: { password } }, null, 2),
+    `--b\r\nContent-Disposition: form-data; name="password"\r\n\r\n${password}\r\n--b--\r\n`,
+  ];
+  const examples = [
+    '84629173550',
+    '7 blue horses run',
+    '{x9Kq2mLp!7}',
+    '<x9Kq2mLp7',
+    'ab"Cd9!xyz77',
+    'пароль-дня',
+  ];
+  return fc.assert(
+    fc.property(fc.string({ minLength: 8 }), (password) => {
+      for (const body of bodiesOf(password).map((each) => Buffer.from(each).toString('latin1')))
+        for (const text of [JSON.stringify({ body }), `POST /login HTTP/1.1\r\nhost: shop\r\n\r\n${body}`])
+          expect(credentialsIn(text, true)).toContain(password);
+    }),
+    { seed: 1, examples: examples.map((each) => [each]) },
+  );
+});
+
+it.each([
+  ['Tr0ub4dor%21xyz', ['Tr0ub4dor!xyz']],
+  ['open+sesame+42', ['open sesame 42']],
+  ['open%2fsesame', ['open/sesame', 'open%2fsesame']],
+])('decodes the password %s of a form, and adds only an unusual spelling', (spelling, values) => {
+  expect(credentialsIn(`user=ann&password=${spelling}`, true)).toEqual(values);
 });
 
 it('keeps any JSON valid, and comparable with the original in a replay', () => {

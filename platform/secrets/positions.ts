@@ -1,12 +1,14 @@
 import { isUtf8 } from 'node:buffer';
 import {
-  decoded,
   isCredentialName,
   isPassword,
   isPlausible,
+  isSecretName,
   looksRandom,
   namesResource,
 } from './recognise.ts';
+import { fieldsIn, formField, fromBytes, spellingsOf } from './request-fields.ts';
+import type { Field } from './request-fields.ts';
 
 /*
  * A credential is recognised by where it stands. Each of its characters becomes an asterisk, so that
@@ -50,7 +52,7 @@ const GENERATED = [
 ].map(pattern);
 
 /** A generated value in a query is a token under any name, unless it has the form of an id or a time, or orders work. */
-const QUERY = pattern(String.raw`[?&](?![\w-]*(?:idempoten|cursor|page))[\w-]+=(?<value>${WORD}+)`);
+const QUERY = pattern(String.raw`[?&](?![\w-]*(?:idempoten|cursor|page))(?<name>[\w-]+)=(?<value>${WORD}+)`);
 const ID = /^(?:[\d.:TZ+-]+|[\da-f]{24}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/i;
 /** Matches a name such as `oauth2_s3_v2_tokens`. */
 const WORDS = /^[a-z\d]{1,12}(?:[_-][a-z\d]{1,12})+$/;
@@ -61,8 +63,23 @@ const LOGIN = pattern(String.raw`://[\w.-]*:(?<value>(?:(?![/@])${CHARACTER})+)(
 const COOKIES = pattern(String.raw`cookie${QUOTE}?[:,] ?\[? ?${QUOTE}?(?<value>[^\r\n"'\\]+)`);
 const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<value>\([^()…]+[)…])`);
 
-/** In a request, a password is no message about a password, so it may be a word or have spaces. */
-const PASSWORD = pattern(String.raw`pass(?:word|wd|phrase)\\*": ?\\*"(?<value>[^"\\]+)(?=\\*")`);
+const PASSWORD = String.raw`(?:pass(?:word|wd|phrase)|pwd|\bpass)(?:[_-]?confirm(?:ation)?|\d)?(?:\]|%5D)?`;
+const PASSWORD_NAME = new RegExp(`${PASSWORD}$`, 'i');
+const BEFORE_PASSWORD = new RegExp(
+  String.raw`${PASSWORD}${QUOTE}? ?(?:(?::|=>?) ?${QUOTE}?|is ${QUOTE}|(?:\r\n|\\+r\\+n){2})$`,
+  'i',
+);
+const MAX_LABEL_LENGTH = 50;
+/** A form that was written by hand leaves the symbols of a password as they are. */
+const FORM_PASSWORD = pattern(
+  String.raw`(?<=^|[?&\n"']|: |\\n)[\w.%[-]{0,40}${PASSWORD}=(?<value>(?:(?!&|;[\w ]+=)${CHARACTER})+)`,
+);
+/** Matches the code of a message, such as `too_short`. */
+const CODE = /^[a-z][A-Za-z]*(?:[_.-][A-Za-z]+)*$/;
+
+/** Whether the name of a password comes directly before a position. */
+export const followsPassword = (text: string, at: number): boolean =>
+  BEFORE_PASSWORD.test(text.slice(Math.max(0, at - MAX_LABEL_LENGTH), at));
 
 const MIN_MIXED_LENGTH = 20;
 /** The runs of one kind of character are shorter than this on average in a random text, and longer in a name. */
@@ -91,16 +108,26 @@ function mapValues(
   });
 }
 
+const isQueryToken = (value: string): boolean => seemsRandom(value) && !ID.test(value);
+
+/** Returns the generated values of queries. Without a secret's name, each may be a key or an id. */
+export function generatedInQueries(text: string): readonly string[] {
+  return Array.from(text.matchAll(QUERY), ({ groups }) => groups?.['value'] ?? '').filter(isQueryToken);
+}
+
 /** Replaces the values that stand where a credential does. */
 export function hideCredentials(text: string): string {
-  if (!HINT.test(text)) return text;
+  return HINT.test(text) ? hide(text, () => true) : text;
+}
+
+function hide(text: string, isQueryName: (name: string) => boolean): string {
   const isPrivate = (value: string): boolean => seemsRandom(value) || isPlausible(value);
   const hideNamed = (value: string, name = ''): string =>
     isCredentialName(name) && isPrivate(value) ? stars(value) : value;
   // A run cuts texts before they are masked, and too little may be left to look generated.
   const isGenerated = (value: string, isCut: boolean): boolean =>
     seemsRandom(value) || (isCut && isPlausible(value));
-  let hidden = text;
+  let hidden = mapValues(text, FORM_PASSWORD, (value) => (isPassword(value) ? stars(value) : value));
   for (const at of [AUTHORIZATION, LOGIN])
     hidden = mapValues(hidden, at, (value) => (isPrivate(value) ? stars(value) : value));
   for (const at of NAMED) hidden = mapValues(hidden, at, (value, { name }) => hideNamed(value, name));
@@ -108,8 +135,8 @@ export function hideCredentials(text: string): string {
     hidden = mapValues(hidden, at, (value, { name = 'token' }, isCut) =>
       isGenerated(value, isCut) ? hideNamed(value, name) : value,
     );
-  hidden = mapValues(hidden, QUERY, (value) =>
-    seemsRandom(value) && !ID.test(value) ? stars(value) : value,
+  hidden = mapValues(hidden, QUERY, (value, { name = '' }) =>
+    isQueryName(name) && isQueryToken(value) ? stars(value) : value,
   );
   hidden = mapValues(hidden, COOKIES, (cookies) =>
     cookies.replace(/(?<==)[\w+/=.~%:-]+/g, (value, at: number) =>
@@ -126,33 +153,39 @@ export function hideCredentials(text: string): string {
   });
 }
 
-/** Returns a value as its owner knows it. A form has it URL-encoded, and a packet has one character for each byte. */
-function original(value: string): string {
-  const bytes = Buffer.from(value, 'latin1');
-  if (value.includes('%') && encodeURIComponent(decoded(value.toWellFormed())) === value)
-    return decoded(value);
-  return isUtf8(bytes) && bytes.toString('latin1') === value ? bytes.toString() : value;
-}
+const valuesOf = ({ value, spelling }: Field): readonly string[] =>
+  spelling === undefined ? [value] : [value, spelling];
+
+/** In a request, a password is no message about a password, so it may be any text. */
+const isCredentialField = ({ name, value }: Field): boolean =>
+  PASSWORD_NAME.test(name)
+    ? isPassword(value)
+    : isCredentialName(name) && isPlausible(value) && !namesResource(value);
 
 /**
- * Returns the whole values that {@link hideCredentials} replaces, and the secret half of each Basic login. `isRequest`
- * says that the text has requests, and no responses.
+ * Returns the whole credentials in a text, as their owner knows them. `isRequest` says that the text has requests, and
+ * no responses.
  */
 export function credentialsIn(text: string, isRequest = false): readonly string[] {
   if (!HINT.test(text)) return [];
-  const hidden = hideCredentials(text);
-  const values = [...(hidden === text ? [] : hidden.matchAll(/\*{6,}/g))]
+  const fields = isRequest ? fieldsIn(text, mayNameCredential).filter(isCredentialField) : [];
+  const spellings = new Set(fields.flatMap(({ value }) => spellingsOf(value)));
+  const hidden = hide(text, isSecretName);
+  const placed = [...(hidden === text ? [] : hidden.matchAll(/\*{6,}/g))]
     .filter(({ 0: { length }, index }) => !/^(?:…|\(\()/.test(text.slice(index + length, index + length + 2)))
-    .map(({ 0: { length }, index }) => text.slice(index, index + length));
+    .map(({ 0: { length }, index }) => fromBytes(text.slice(index, index + length)))
+    .filter((value) => !spellings.has(value) && (isRequest || !CODE.test(value) || seemsRandom(value)))
+    .flatMap((value) => (value.includes('%') ? valuesOf(formField(`=${value}`)) : [value]))
+    .filter((value) => !namesResource(value));
   const logins = Array.from(text.matchAll(/\bBasic ([\w+/]+)/g), ([, login = '']) =>
     Buffer.from(login, 'base64'),
   )
     .filter((login) => isUtf8(login) && login.includes(':'))
     .map((login) => login.toString().split(/:(.*)/s, 2))
-    .map(([user = '', password = '']) => (password === '' ? user : password));
-  const passwords = Array.from(isRequest ? text.matchAll(PASSWORD) : [], ([, value = '']) => value);
-  return [...new Set([...values, ...[...logins, ...passwords].filter(isPassword)].map(original))].filter(
-    (value) => !/\*{6}|\(\(|…/.test(value) && !namesResource(value),
+    .map(([user = '', password = '']) => (password === '' ? user : password))
+    .filter(isPassword);
+  return [...new Set([...placed, ...fields.flatMap(valuesOf), ...logins])].filter(
+    (value) => !/\*{6}|\(\(secret:|…/.test(value),
   );
 }
 

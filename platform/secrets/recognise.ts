@@ -25,9 +25,12 @@ const CREDENTIAL_NAME =
 const NO_CREDENTIAL =
   /(?:idempoten\w*|page|next|continuation|fenc\w*|lock|lease|sync)[_-]?token$|(?:by|com)pass$/i;
 
-/** Matches the beginnings that issuers give their credentials. */
-const ISSUED =
-  /^(?:(?:Bearer|Basic) \S{8}|[sr]k[_-](?:live|test|proj|ant)[_-]|whsec_|gh[opsu]_|github_pat_|glpat-|xox[abp]-|AKIA|eyJ.*\.eyJ|-----BEGIN [A-Z ]*PRIVATE)/;
+/** Matches the prefixes that issuers give their keys. */
+export const ISSUER_PREFIX =
+  /^(?:[sr]k[_-](?:live|test|proj|ant)[_-]|whsec_|gh[opsu]_|github_pat_|glpat-|xox[abp]-|AKIA)/;
+const ISSUED = new RegExp(
+  String.raw`${ISSUER_PREFIX.source}|^(?:(?:Bearer|Basic) \S{8}|eyJ.*\.eyJ|-----BEGIN [A-Z ]*PRIVATE)`,
+);
 
 const KEY_FILE = /^[\w./\\:-]+\.(?:pem|key|json|txt|p8|p12)$/;
 const URL_START = /^(?:jdbc:)?[a-z][\w+.-]*:\/\//i;
@@ -52,7 +55,8 @@ const PUBLIC_WORDS: ReadonlySet<string> = new Set(
   ),
 );
 
-function isSecretName(name: string): boolean {
+/** Whether a name suggests a secret, as `key` and `sig` do. */
+export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !SETTING_NAME.test(name);
 }
 
@@ -72,11 +76,11 @@ export function isPlausible(text: string): boolean {
 
 /** Whether a text that is sent as a password could be a real one. A short word would match other texts by chance. */
 export function isPassword(text: string): boolean {
-  return (
-    isPlausible(text) ||
-    (text.length >= MIN_ITEM_LENGTH && /^\p{L}/u.test(text) && !PUBLIC_WORDS.has(text.toLowerCase()))
-  );
+  return isPlausible(text) || (text.length >= MIN_ITEM_LENGTH && !PUBLIC_WORDS.has(text.toLowerCase()));
 }
+
+/** Whether a credential may also be an ordinary word or name, so that only its position tells the two apart. */
+export const isWord = (text: string): boolean => /^\p{L}{1,15}$/u.test(text);
 
 /** Whether a text only says where a credential is, as the path of a key file and the URL of a token endpoint do. */
 export const namesResource = (text: string): boolean => KEY_FILE.test(text) || URL_START.test(text);

@@ -3,7 +3,9 @@ import { parse, stringify } from 'yaml';
 import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { digestOf } from '../external-inputs.ts';
+import { temporaryProject } from '../testing/temporary-project.ts';
 import {
+  knownSecrets,
   maskJson,
   maskText,
   maskYaml,
@@ -85,4 +87,46 @@ it('leaves a summary short enough to be read again, and without the secret at wh
     (parse(maskYaml(stringify({ summary }))) as { summary: string }).summary;
   expect(masked(`${SECOND} `.repeat(20).trim())).toHaveLength(300);
   expect(masked(`${'x'.repeat(293)}${SECOND}`.slice(0, 300))).not.toContain('another');
+});
+
+it.each([
+  ['Blue!Sky2024x', 'user=ann&password=Blue!Sky2024x&stay=1'],
+  ['Tr0ub4dor!xyz', 'user=ann&password=Tr0ub4dor%21xyz'],
+  ['correcthorsebattery', 'password=correcthorsebattery&user=ann'],
+  ['Blue99"Cd9!xyz77', JSON.stringify({ password: 'Blue99"Cd9!xyz77' })],
+])('keeps %s out of a kept request and of output, and gives it back from any origin', (password, body) => {
+  for (const isInFile of [true, false]) {
+    const folder = temporaryProject(isInFile ? { 'login.js': `const word = '${password}';` } : {});
+    const load = () => {
+      useSecretsOf(folder);
+      if (!isInFile) knownSecrets().addRequests(JSON.stringify({ ann: [{ body }] }), []);
+    };
+    load();
+    const kept = maskYaml(stringify({ requests: [{ body }] }));
+    for (const text of [kept, maskText(body), maskText(`login with ${password}`)])
+      for (const piece of [password.slice(0, 5), password.slice(-3)]) expect(text).not.toContain(piece);
+    load();
+    expect(parse(unmaskYaml(kept).text)).toEqual({ requests: [{ body }] });
+  }
+});
+
+it('hides the password of a form that only output has', () => {
+  useSecretsOf(temporaryProject({}));
+  expect(maskText('user=ann&password=Blue!Sky2024x&stay=1')).toBe('user=ann&password=*************&stay=1');
+});
+
+it('hides all of a password whose beginning its position shows', () => {
+  useSecretsOf(temporaryProject({}));
+  const body = JSON.stringify({ password: 'Blue99"Cd9!xyz77' });
+  knownSecrets().seen.learn(body, true);
+  expect(maskText(body)).toBe(`{"password":"${'*'.repeat(17)}"}`);
+});
+
+it('keeps a word and a value of a query out of a kept request, but shows them in other positions', () => {
+  const id = '01ARZ3NDEKTSV4RRFFQ69G5FAV';
+  useSecretsOf(temporaryProject({ 'login.js': `send('incorrect', '${id}');` }));
+  const request = { url: `/login?app=${id}`, json: { password: 'incorrect' } };
+  for (const text of [maskYaml(stringify(request)), maskText(JSON.stringify(request))])
+    expect(text).not.toMatch(/incorrect|01ARZ/);
+  expect(maskText(`/orders/${id} is incorrect`)).toBe(`/orders/${id} is incorrect`);
 });

@@ -42,6 +42,11 @@ function maskKnown(text: string): string {
   return knownSecrets().masker.mask(text, 'edges');
 }
 
+/** Does so in a text that is only shown, where {@link hideSeen} follows. */
+function maskShown(text: string): string {
+  return knownSecrets().shownMasker.mask(text, 'edges');
+}
+
 /** Hides what stands where a credential does, and notes it. The result depends on no earlier text, so a run may use it. */
 export function hideByPosition(text: string): string {
   const hidden = hideCredentials(text);
@@ -52,12 +57,12 @@ export function hideByPosition(text: string): string {
 /** Hides each value that has stood where a credential does, in this text or in any before. That cannot be undone. */
 export function hideSeen(text: string): string {
   const hidden = hideByPosition(text);
-  return latestSecrets().seen.hide(hidden);
+  return latestSecrets().seen.hide(text, hidden);
 }
 
 /** Masks a text that is only shown. */
 export function maskText(text: string): string {
-  return hideSeen(maskKnown(text));
+  return hideSeen(maskShown(text));
 }
 
 /** Masks a value before a report cuts or folds it, after which neither a secret nor its name may be recognisable. */
@@ -67,7 +72,7 @@ export function maskWhole(text: string): string {
 
 /** Masks JSON or JSON Lines that are only shown or compared. */
 export function maskShownJson(json: string): string {
-  return hideSeen(knownSecrets().masker.isEmpty ? json : mapJson(json, maskKnown));
+  return hideSeen(knownSecrets().masker.isEmpty ? json : mapJson(json, maskShown));
 }
 
 /** Replaces the secrets in a value that later runs take as input. Its other content must survive a rotation. */

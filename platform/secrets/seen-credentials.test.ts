@@ -31,6 +31,45 @@ it('leaves ids, idempotency keys, routing keys, longer words and markers', () =>
   expect(seen.hide(text)).toBe(text);
 });
 
+it.each([
+  [
+    'GET /items?orderId=01ARZ3NDEKTSV4RRFFQ69G5FAV HTTP/1.1',
+    true,
+    'POST /orders/01ARZ3NDEKTSV4RRFFQ69G5FAV/pay',
+  ],
+  ['{"errors":{"password":"too_short"}}', false, 'name: too_short'],
+  ['{"password":"incorrect"}', true, 'the balance is incorrect'],
+  ['{"password":"newPassword"}', true, '{"newPassword":1}'],
+])('does not spread the id or word of %s', (text, isRequest, other) => {
+  const seen = new SeenCredentials();
+  seen.learn(text, isRequest);
+  expect(seen.hide(other)).toBe(other);
+});
+
+it('hides a word as a password, and the key of a query anywhere', () => {
+  const seen = seenIn({ password: 'sunshine', path: '/maps?key=a1b2c3d4e5f6a7b8' });
+  expect(seen.hide("{ password: 'sunshine' } a1b2c3d4e5f6a7b8")).toBe(
+    "{ password: '********' } ****************",
+  );
+});
+
+it('hides the longest of the values that begin alike, as a search of all would', () => {
+  const value = fc.string({ unit: fc.constantFrom(...'ab-'), maxLength: 5 }).map((end) => `head-1${end}`);
+  return fc.assert(
+    fc.property(fc.array(value), value, fc.constantFrom('', '…', ' x'), (values, word, rest) => {
+      const seen = new SeenCredentials();
+      for (const each of values) seen.add(each);
+      const lengths = values.map((each) => {
+        if (rest === '…' && each.startsWith(word)) return word.length;
+        return word.startsWith(each) && !/[ab]/.test(word.charAt(each.length)) ? each.length : 0;
+      });
+      const length = Math.max(0, ...lengths);
+      expect(seen.hide(word + rest)).toBe('*'.repeat(length) + word.slice(length) + rest);
+    }),
+    { seed: 1, numRuns: 1000 },
+  );
+});
+
 it('keeps the first and the latest values of a long campaign', () => {
   const seen = new SeenCredentials();
   for (let at = 0; at <= 10_000; at += 1) seen.add(`${100_000 + at}-token`);

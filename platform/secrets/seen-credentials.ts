@@ -1,4 +1,6 @@
-import { credentialsIn } from './positions.ts';
+import { credentialsIn, followsPassword, generatedInQueries } from './positions.ts';
+import { isWord } from './recognise.ts';
+import { spellingsOf } from './request-fields.ts';
 
 /** The number of characters by which the index finds candidates. No credential is shorter. */
 const HEAD = 6;
@@ -25,6 +27,50 @@ function isEscaped(text: string, at: number): boolean {
   return (at - start) % 2 === 1;
 }
 
+/** A value in one of its encodings. */
+interface Entry {
+  readonly value: string;
+  readonly text: string;
+}
+
+/** Returns the number of sorted entries that do not come after a text. */
+function countUpTo(entries: readonly Entry[], text: string): number {
+  let [low, high] = [0, entries.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((entries[middle]?.text ?? '') <= text) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function commonLength(a: string, b: string): number {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length += 1;
+  return length;
+}
+
+/** Returns the longest of the sorted entries with which a text begins, whole or up to an ellipsis. */
+function longestIn(entries: readonly Entry[], text: string): (Entry & { readonly length: number }) | null {
+  let count = countUpTo(entries, text);
+  // No entry has more in common with a text than its neighbours have.
+  for (const entry of entries.slice(Math.max(0, count - 1), count + 1)) {
+    const length = commonLength(entry.text, text);
+    if (text[length] === '…') return { ...entry, length };
+  }
+  for (let entry; (entry = entries[count - 1]) !== undefined;) {
+    const length = commonLength(entry.text, text);
+    // The password `user-1` is not in `user-12`.
+    if (
+      length === entry.text.length &&
+      (entry.value.length > 15 || !LETTER_OR_DIGIT.test(text.charAt(length)))
+    )
+      return { ...entry, length };
+    count = countUpTo(entries, text.slice(0, Math.min(length, entry.text.length - 1)));
+  }
+  return null;
+}
+
 /** A value, or a piece of it that a cut has left, in a text. */
 interface Sighting {
   readonly value: string;
@@ -32,7 +78,7 @@ interface Sighting {
   readonly end: number;
 }
 
-/** The values that have stood in a credential's position. Each is a credential wherever else it appears. */
+/** The values that have stood in a credential's position. Each but a word is one wherever else it appears. */
 export class SeenCredentials {
   /** The number of values that have ever been added. */
   count = 0;
@@ -40,8 +86,10 @@ export class SeenCredentials {
   onNew: (value: string) => void = () => undefined;
   private values = new Set<string>();
   private readonly names = new Set<string>();
-  /** The encodings of the values by their first characters. */
-  private readonly byHead = new Map<string, { readonly value: string; readonly text: string }[]>();
+  /** The generated values in the queries of inputs, which may be ids. */
+  private readonly ofQueries = new Set<string>();
+  /** The encodings of the values by their first characters, sorted, because all tokens of an issuer begin alike. */
+  private readonly byHead = new Map<string, Entry[]>();
   private readonly hasHead = new Uint8Array(BUCKETS);
 
   /** Declares the names of nodes, which a protocol may pass around as its token. */
@@ -71,31 +119,35 @@ export class SeenCredentials {
   allIn(requests: string): readonly string[] {
     const placed = credentialsIn(requests, true);
     for (const value of placed) this.add(value);
+    const queried = generatedInQueries(requests).filter((value) => !this.names.has(value));
+    for (const value of queried) this.ofQueries.add(value);
     const others = this.sightingsIn(requests).map(({ value }) => value);
-    return [...new Set([...placed.filter((value) => this.values.has(value)), ...others])];
+    return [...new Set([...placed.filter((value) => this.values.has(value)), ...queried, ...others])];
   }
 
-  /** Replaces each character of each value with an asterisk. */
-  hide(text: string): string {
+  /** Whether a value may be a word or an id, so that output hides it only in a credential's position. */
+  isAmbiguous(value: string): boolean {
+    return isWord(value) || (this.ofQueries.has(value) && !this.values.has(value));
+  }
+
+  /** Replaces each character of each value with an asterisk. `shown` is the text with other characters replaced so. */
+  hide(text: string, shown = text): string {
     let [hidden, at] = ['', 0];
     for (const { start, end } of this.sightingsIn(text)) {
-      hidden += text.slice(at, start) + '*'.repeat(end - start);
+      hidden += shown.slice(at, start) + '*'.repeat(end - start);
       at = end;
     }
-    return hidden + text.slice(at);
+    return hidden + shown.slice(at);
   }
 
   private index(value: string): void {
     const bytes = Buffer.from(value);
     const plain = [value, bytes.toString('latin1')];
-    const encoded = [encodeURIComponent(bytes.toString()), bytes.toString('hex'), bytes.toString('base64')];
-    for (const text of new Set([...plain, ...plain.map(escaped), escaped(escaped(value)), ...encoded])) {
-      const head = text.slice(0, HEAD);
-      const texts = [...(this.byHead.get(head) ?? []), { value, text }];
-      this.byHead.set(
-        head,
-        texts.sort((a, b) => b.text.length - a.text.length),
-      );
+    const quoted = plain.map(escaped);
+    const encoded = [...spellingsOf(value), bytes.toString('hex'), bytes.toString('base64')];
+    for (const text of new Set([...plain, ...quoted, ...quoted.map(escaped), ...encoded])) {
+      const entries = this.byHead.getOrInsertComputed(text.slice(0, HEAD), () => []);
+      entries.splice(countUpTo(entries, text), 0, { value, text });
       let hash = 0;
       for (let at = 0; at < HEAD; at += 1) hash = nextHash(hash, text, at);
       this.hasHead[hash] = 1;
@@ -108,7 +160,9 @@ export class SeenCredentials {
     let from = 0;
     for (const { 0: piece, index } of text.matchAll(MARKER_OR_PIECE)) {
       const isMarker = piece.startsWith('((');
-      const value = isMarker ? undefined : this.values.values().find((each) => each.includes(piece));
+      const value = isMarker
+        ? undefined
+        : this.values.values().find((each) => each.includes(piece) && !isWord(each));
       if (!isMarker && value === undefined) continue;
       this.search(text, from, index, found);
       from = index + piece.length;
@@ -123,17 +177,15 @@ export class SeenCredentials {
       hash = nextHash(hash, text, at);
       const start = at + 1 - HEAD;
       if (this.hasHead[hash] === 0 || start < next || isEscaped(text, start)) continue;
-      for (const { value, text: whole } of this.byHead.get(text.slice(start, at + 1)) ?? []) {
-        let end = at + 1;
-        while (end < to && text[end] === whole[end - start]) end += 1;
-        // The password `user-1` is not in `user-12`.
-        const isWhole =
-          end - start === whole.length && (value.length > 15 || !LETTER_OR_DIGIT.test(text.charAt(end)));
-        if (!isWhole && text[end] !== '…') continue;
-        found.push({ value, start, end });
-        next = end;
-        break;
-      }
+      const entries = this.byHead.get(text.slice(start, at + 1));
+      const match = entries === undefined ? null : longestIn(entries, text.slice(start, to));
+      if (
+        match === null ||
+        (isWord(match.text) && match.text === match.value && !followsPassword(text, start))
+      )
+        continue;
+      next = start + match.length;
+      found.push({ value: match.value, start, end: next });
     }
   }
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { createHash } from 'node:crypto';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { joinPath } from '../../../reports/paths.ts';
 import type { Snapshot } from '../experiments/flow/step.ts';
 import { storedState } from '../experiments/proof.ts';
@@ -13,7 +13,7 @@ import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-repor
 import { reported } from './results.ts';
 import type { Candidate } from './results.ts';
 import type { Search } from './search.ts';
-import { privateFilesOf, setAsideUnknown, withStandIns } from './unknown-credentials.ts';
+import { privateFilesOf, removeUnusedKeys, setAsideUnknown, withStandIns } from './unknown-credentials.ts';
 import { maskedExperiment } from '../experiments/masked-experiment.ts';
 import { recordingPathOf } from '../record/recording-file.ts';
 import { maskText } from '../../../platform/secrets/secrets.ts';
@@ -41,6 +41,7 @@ export async function proveFindings(
   host: Host,
 ): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
   const proven = new Map<CheckFinding, ReportedFinding & Pick<ProvenFinding, 'files'>>();
+  const keptFolder = joinPath(dirname(system), 'experiments');
   const dataOf = ({ finding, probe }: Candidate, state: Snapshot): ExperimentData => {
     const { kind, subjects, instances = 1, timing, ignore, read, after, preceding } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
@@ -75,7 +76,7 @@ export async function proveFindings(
     });
     const proof = response?.done?.result ?? null;
     if (proof === null) return false;
-    const experiment = keeps ? joinPath(dirname(system), 'experiments', `${name}.mjs`) : file;
+    const experiment = keeps ? joinPath(keptFolder, `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
     for (const each of keeps ? privateFilesOf(maskedExperiment(data)) : [])
       host.progress.notes([
@@ -89,20 +90,25 @@ export async function proveFindings(
     });
     return true;
   };
-  const proveAll = (versionsOf: (data: ExperimentData) => readonly ExperimentData[]): Promise<void> =>
+  const proveAll = (
+    versionsOf: (data: ExperimentData, findingId: string) => readonly ExperimentData[],
+  ): Promise<void> =>
     dispatcher.inParallel(
       results.major
         .filter((examples) => !examples.some(({ finding }) => proven.has(finding)))
         .map((examples) => async () => {
           for (const example of examples.slice(0, MAX_ATTEMPTS))
             for (const state of statesOf(example))
-              for (const data of versionsOf(dataOf(example, state))) if (await prove(example, data)) return;
+              for (const data of versionsOf(dataOf(example, state), example.finding.id))
+                if (await prove(example, data)) return;
         }),
     );
   await proveAll((data) => withStandIns(data, dialogue));
   // What is set aside is a secret for all later experiments, so none that can do without it comes later.
-  const folder = dirname(recordingPathOf(system));
-  await proveAll((data) => (setAsideUnknown(data, dialogue, folder, host.directory) ? [data] : []));
+  const folder = resolve(host.directory, dirname(recordingPathOf(system)));
+  await proveAll((data, id) => (setAsideUnknown(data, dialogue, folder, id) ? [data] : []));
+  if (keeps)
+    removeUnusedKeys(folder, [resolve(host.directory, keptFolder), resolve(host.directory, out, 'check')]);
   return results.conclude(({ finding }) => proven.get(finding));
 }
 

@@ -1,9 +1,13 @@
-import { hash, randomUUID } from 'node:crypto';
+import { hash } from 'node:crypto';
+import { globSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { parseEnvFile, smallFile } from '../../../platform/secrets/env-files.ts';
+import { FORMS } from '../../../platform/secrets/forms.ts';
+import { variablesNamedIn } from '../../../platform/secrets/markers.ts';
+import { ISSUER_PREFIX } from '../../../platform/secrets/recognise.ts';
+import type { Variables } from '../../../platform/secrets/recognise.ts';
 import { knownSecrets } from '../../../platform/secrets/secrets.ts';
-import { joinPath } from '../../../reports/paths.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
-import { HOUR } from '../../../sim/index.ts';
 import type { Dialogue } from '../experiments/flow/step.ts';
 import { maskedExperiment, withReplacements } from '../experiments/masked-experiment.ts';
 import type { ExperimentData } from '../experiments/proof.ts';
@@ -19,40 +23,43 @@ import { envFileText } from '../setup/secrets.ts';
 const HASH = /^\$\w+\$|[\da-f]{32}|[\w+/-]{43}/;
 /** Matches the signature of one body, which opens nothing else. */
 const SIGNATURE_HEADER = /(?:signature|hmac)[\w-]*":"[^"]*/g;
-/** Matches the parts of a value that say what it is: a prefix such as `sk_test_`, and the version and variant of a UUID. */
-const FORMAT = /^(?:[a-z]{2,8}_){1,2}(?=.{16})|(?<=^[\da-f]{8}-[\da-f]{4}-(?:[\da-f]{4}-)?)./;
-const ALPHABETS = ['0123456789', 'abcdef', 'ABCDEF', 'ghijklmnopqrstuvwxyz', 'GHIJKLMNOPQRSTUVWXYZ'];
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+/** The positions of a UUID's hyphens, version and variant. */
+const UUID_FORMAT: ReadonlySet<number> = new Set([8, 13, 14, 18, 19, 23]);
 
-/** Returns a value of the same form. For each character, it only tells a digit or a hexadecimal letter from the others. */
+const digestOf = (text: string, digits: number): string =>
+  hash('sha256', text).slice(0, digits).toUpperCase();
+
+/** Returns the characters that may replace one. A password's rules may ask for a symbol, which a token cannot have. */
+function alphabetFor(character: string, isHex: boolean): string {
+  if (/\d/.test(character)) return '0123456789';
+  if (/\p{Lu}/u.test(character)) return isHex ? 'ABCDEF' : 'GHIJKLMNOPQRSTUVWXYZ';
+  if (/\p{L}/u.test(character)) return isHex ? 'abcdef' : 'ghijklmnopqrstuvwxyz';
+  return /[\s_.+/=~:-]/.test(character) ? '-_' : '!$';
+}
+
+/** Returns a value of the same form. It keeps an issuer's prefix, the format of a UUID, and the class of each character. */
 function standInFor(value: string, number: number): string {
-  const isHex = /^[\da-f-]+$/i.test(value);
-  return value.replace(
-    new RegExp(`(${FORMAT.source})|[A-Za-z\\d]`, 'g'),
-    (part, format?: string, at?: number) => {
-      if (format !== undefined) return part;
-      const alphabets = isHex ? ALPHABETS.slice(0, 3) : [0, 3, 4].map((each) => ALPHABETS[each] ?? '');
-      const alphabet = alphabets[/\d/.test(part) ? 0 : /[a-z]/.test(part) ? 1 : 2] ?? '';
-      return alphabet.charAt(
-        Number.parseInt(hash('sha256', `${number} ${at}`).slice(0, 4), 16) % alphabet.length,
-      );
-    },
-  );
+  const [isHex, isUuid] = [/^[\da-f-]+$/i.test(value), UUID.test(value)];
+  const prefix = ISSUER_PREFIX.exec(value)?.[0] ?? '';
+  return value.replace(/./gsu, (character, at: number) => {
+    if (at < prefix.length || (isUuid && UUID_FORMAT.has(at))) return character;
+    const alphabet = alphabetFor(character, isHex);
+    return alphabet.charAt(Number.parseInt(digestOf(`${number} ${at}`, 4), 16) % alphabet.length);
+  });
 }
 
-/** Whether the service has sent a value before any request had it. */
+/** Whether the service has sent a value before any request had it, in any encoding. */
 function isIssued(value: string, dialogue: Dialogue): boolean {
-  const isIn = (text: string): boolean => text.includes(value) || text.includes(encodeURIComponent(value));
-  const first = dialogue.find(({ request, response }) => isIn(request) || isIn(response));
-  return first !== undefined && !isIn(first.request);
+  const first = dialogue.findIndex(
+    ({ response }) => response.includes(value) || response.includes(encodeURIComponent(value.toWellFormed())),
+  );
+  const forms = [...new Set(FORMS.values().map((encode) => encode(value)))];
+  const hasValue = ({ request }: Dialogue[number]): boolean => forms.some((form) => request.includes(form));
+  return first >= 0 && !dialogue.slice(0, first + 1).some(hasValue);
 }
 
-/** Whether a value is a JSON Web Token that was signed around a time, in milliseconds since 1970. */
-function isSignedAt(value: string, time: number): boolean {
-  const claims = Buffer.from(/^eyJ[\w-]+\.([\w-]+)\./.exec(value)?.[1] ?? '', 'base64url').toString();
-  return Math.abs(Number(/"iat":(\d+)/.exec(claims)?.[1]) * 1000 - time) < HOUR / 1000;
-}
-
-/** Returns the credentials that masking leaves in an experiment, except for those that the tests' run has made. */
+/** Returns the credentials that masking leaves in an experiment, except for those that the service has issued. */
 function unknownIn(masked: ExperimentData, dialogue: Dialogue): readonly string[] {
   const json = JSON.stringify(masked);
   const secrets = knownSecrets();
@@ -62,7 +69,7 @@ function unknownIn(masked: ExperimentData, dialogue: Dialogue): readonly string[
     .filter((value) => !secrets.isPublished(value) && !signatures.includes(value))
     // The password in a login counts by itself.
     .filter((value) => !json.includes(`Basic ${value}`))
-    .filter((value) => !isIssued(value, dialogue) && !isSignedAt(value, masked.startsAt ?? 0));
+    .filter((value) => !isIssued(value, dialogue));
 }
 
 /** Returns the sets of an experiment's unknown credentials: all, and those without the hashes that only its rows have. */
@@ -81,26 +88,48 @@ export function withStandIns(data: ExperimentData, dialogue: Dialogue): readonly
   );
 }
 
+function writeKeys(path: string, variables: Variables): void {
+  writeFileWhole(path, `# Written by \`lockstep check\`.\n${envFileText(variables)}`, 'private');
+}
+
 /**
- * Moves the unknown credentials of an experiment to a private file in `folder`, which makes them secrets like any other.
- * Returns whether it has any.
+ * Moves the unknown credentials of a finding's experiment to a private file in the absolute `folder`, which makes them
+ * secrets like any other. Returns whether it has any.
+ *
+ * The same finding and value give the same variable. Another value gives another one, because an earlier experiment
+ * would fail to log in with it, and pass.
  */
 export function setAsideUnknown(
   data: ExperimentData,
   dialogue: Dialogue,
   folder: string,
-  directory: string,
+  findingId: string,
 ): boolean {
   const masked = maskedExperiment(data) as ExperimentData;
   const [, values] = setsIn(masked, dialogue);
   if (values.length === 0) return privateFilesOf(masked).length > 0;
-  const id = randomUUID().slice(0, 6).toUpperCase();
-  const path = resolve(directory, joinPath(folder, `keys-${id}.vars`));
-  const variables = Object.fromEntries(values.map((value, at) => [`TEST_KEY_${id}_${at + 1}`, value]));
+  const id = digestOf(findingId, 6);
+  const path = resolve(folder, `keys-${id}.vars`);
+  const added = values.map((value, at) => [`TEST_KEY_${id}_${at + 1}_${digestOf(value, 3)}`, value] as const);
   ignoreFolderOf(path);
-  writeFileWhole(path, `# Written by \`lockstep check\`.\n${envFileText(variables)}`, 'private');
+  writeKeys(path, { ...parseEnvFile(smallFile(path)), ...Object.fromEntries(added) });
   knownSecrets().addFile(path);
   return true;
+}
+
+/** Removes the variables and files of {@link setAsideUnknown} that no module in or below `users` names. */
+export function removeUnusedKeys(folder: string, users: readonly string[]): void {
+  const filesIn = (cwd: string, pattern: string): string[] =>
+    globSync(pattern, { cwd }).map((file) => resolve(cwd, file));
+  const files = filesIn(folder, 'keys-*.vars');
+  if (files.length === 0) return;
+  const modules = users.flatMap((each) => filesIn(each, '**/*.{js,mjs,ts,mts}'));
+  const used = new Set(modules.flatMap((file) => variablesNamedIn(readFileSync(file))));
+  for (const file of files) {
+    const kept = Object.entries(parseEnvFile(smallFile(file))).filter(([name]) => used.has(name));
+    if (kept.length === 0) rmSync(file);
+    else writeKeys(file, Object.fromEntries(kept));
+  }
 }
 
 /** Returns the files of {@link setAsideUnknown} that a masked experiment needs. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { maskText } from '../../../../platform/secrets/secrets.ts';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import { ManualClock } from '../../testing/manual-clock.ts';
 import { Sender } from './sender.ts';
@@ -136,4 +137,14 @@ it('probes a zero window without giving up, and retransmits as soon as it opens'
     windowOpens: '1-2',
     duplicateAck: '',
   });
+});
+
+it.each([
+  ['Blue!Sky2024x', 'user=ann&password=Blue%21Sky2024x'],
+  ['7 blue horses', JSON.stringify({ about: 'x'.repeat(2000), password: '7 blue horses' })],
+])('notes the password %s in a body that is written after its headers', (password, body) => {
+  const { sender } = new Path();
+  sender.write('POST /login HTTP/1.1\r\n\r\n');
+  sender.write(body);
+  expect(maskText(password)).toBe('*'.repeat(13));
 });

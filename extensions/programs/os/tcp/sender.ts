@@ -5,8 +5,9 @@ import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { WINDOW_BYTES } from './receiver.ts';
 import { FRAME_BYTES } from './segment.ts';
 
-/** Matches the start of an HTTP request, and of a JSON body that is written after its headers. */
-const MAY_HAVE_CREDENTIALS = /^(?:[A-Z]{3,7} \/|\{")/;
+const REQUEST_LINE = /^[A-Z]{3,7} \//;
+/** A body must be whole to be parsed, which is worth its cost only if it may have a password. */
+const PASSWORD = /pass(?:word|wd|phrase)|pwd/i;
 
 /** The part of a connection that the sender uses. */
 export interface SenderConnection {
@@ -95,6 +96,8 @@ export class Sender {
   private recoveryPoint = 0;
   /** Whether the peer has a zero window, and has not accepted the last data that was sent. */
   private isBlocked = false;
+  /** Whether it has sent the head of an HTTP request, after which any write may be a body. */
+  private sendsRequests = false;
 
   constructor(path: SenderConnection) {
     this.path = path;
@@ -107,7 +110,9 @@ export class Sender {
   write(data: Buffer | string): boolean {
     let text = typeof data === 'string' ? data : data.toString('latin1');
     // A campaign reports runs that it has not traced.
-    if (MAY_HAVE_CREDENTIALS.test(text)) noteCredentials(text.slice(0, FRAME_BYTES), text[0] !== '{');
+    this.sendsRequests ||= REQUEST_LINE.test(text);
+    if (this.sendsRequests || text.startsWith('{"'))
+      noteCredentials(text.slice(0, PASSWORD.test(text) ? WINDOW_BYTES : FRAME_BYTES), this.sendsRequests);
     const last = this.parts.at(-1);
     if (last !== undefined && last.at >= this.sent) {
       // Data that has to wait is coalesced into one segment.
