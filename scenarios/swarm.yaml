@@ -18,5 +18,8 @@ exercise: [
   election-contested, partition-healed, log-truncated, log-compacted, snapshot-installed,
   configuration-changed, learner-promoted, member-removed, transfer-done, read-by-lease, read-by-index,
   command-retried, outcome-unknown, restarted-with-disk, restarted-blank, isolated-leader-asked,
-  changes-raced, world-fidelity
+  changes-raced, world-fidelity, writes-are-prompt, reads-are-prompt, transfers-are-prompt,
+  elections-are-prompt, no-needless-messages, no-needless-saves, work-gets-done,
+  # Checked, but not required, because few seeds have controllers.
+  controllers-are-prompt, not controllers-are-prompt
   ]

@@ -1,5 +1,5 @@
 import { defineSystem, httpClient, program } from 'lockstep';
-import type { ProgramNode } from 'lockstep';
+import type { ProgramNode, PropertyInfo } from 'lockstep';
 
 /*
  * The types of `defineSystem` reject mistakes, but nothing that a release has run. Only the compiler checks this file.
@@ -40,3 +40,13 @@ export function accepted<Name extends string, Body>(
     requests: ({ lease }) => ({ app: [{ call: 'hold', with: [lease / 2] }] }),
   });
 }
+
+/** A property of a user's own, with the tier and the field that the manual of 0.5.0 shows. */
+export const RULE: PropertyInfo = {
+  id: 'acknowledges-at-once',
+  sentence: 'A node acknowledges each message in the same step.',
+  requirements: [],
+  kind: 'always',
+  tier: 'conformance',
+  ruleFile: 'rules.ts',
+};

@@ -6,7 +6,7 @@ export interface ListedEntry {
   readonly requirements: readonly string[];
   /** A property's kind: `always`, `eventually` or `sometimes`. */
   readonly kind?: string;
-  /** A property's tier, if it declares one: `documented`, `guarantee` or `lemma`. */
+  /** A property's tier, if it declares one, such as `guarantee`. */
   readonly tier?: string;
 }
 

@@ -24,3 +24,8 @@ it('has only the columns that some entry fills', () => {
     'none',
   ]);
 });
+
+it('lists a property whose tier has no table of its own', () => {
+  const entries = [{ id: 'mine', summary: 'M.', requirements: [], tier: 'conformance' }];
+  expect(listReport([{ subject: 'properties', entries }], plainPaint).join('\n')).toContain('mine');
+});

@@ -20,17 +20,18 @@ interface Section {
 }
 
 /** The titles of the tables of properties, by tier. */
-const TIER_TITLES = {
-  documented: 'Documented property',
-  guarantee: 'Guarantee',
-  lemma: 'Lemma of the protocol',
-};
+const TIER_TITLES = new Map<string | undefined, string>([
+  ['documented', 'Documented property'],
+  ['guarantee', 'Guarantee'],
+  ['lemma', 'Lemma of the protocol'],
+]);
 
-/** Returns one table for each tier, and one for the entries without a tier. */
+/** Returns one table for each tier that has a title, and one for all other entries. */
 function sectionsOf({ subject, entries }: Listing): readonly Section[] {
   if (entries.length === 0) return [{ title: titleOf(subject), entries }];
-  return [...Object.entries(TIER_TITLES), [undefined, titleOf(subject)] as const]
-    .map(([tier, title]) => ({ title, entries: entries.filter((entry) => entry.tier === tier) }))
+  const byTitle = Map.groupBy(entries, ({ tier }) => TIER_TITLES.get(tier) ?? titleOf(subject));
+  return [...TIER_TITLES.values(), titleOf(subject)]
+    .map((title) => ({ title, entries: byTitle.get(title) ?? [] }))
     .filter((section) => section.entries.length > 0);
 }
 

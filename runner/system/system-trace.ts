@@ -12,7 +12,7 @@ import { isSystemConfiguration } from './plain-form.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { withUserErrors } from './user-errors.ts';
-import { currentId, withCurrentIds } from '../../sim/checks/property/property-selection.ts';
+import { currentId } from '../../sim/checks/property/property-selection.ts';
 import { expectSecretsOfHeader } from '../replay/masked-trace.ts';
 import type { StoredTrace } from '../replay/masked-trace.ts';
 
@@ -38,16 +38,19 @@ export function openSystemTrace(
   if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
   expectUneditedHeader(trace, file);
   const all = form.propertiesIn(chosen.input);
-  const properties = checkedOf(all, chosen.selected);
+  const violated = trace.footer.violation && currentId(trace.footer.violation.property, all);
+  const selected = selectionWith(violated, all, chosen.selected);
+  const properties = checkedOf(all, selected);
   const recipe = {
     scenario,
     ...substituteOf(header),
     ...chosen,
+    selected,
     properties,
     accept: header.accept ?? [],
-    obligations: obligationsIn(trace, properties, all),
+    obligations: obligationsIn(trace, violated, properties, all),
   };
-  const stored = failureIn(trace, loaded, recipe, host);
+  const stored = failureIn(trace, violated, loaded, recipe, host);
   return {
     trace,
     prepared: systemRun(loaded, recipe, host),
@@ -67,29 +70,40 @@ export function openSystemTrace(
   };
 }
 
+/** Adds the violated property to a selection that lacks it, as the successor of a deleted property can. */
+function selectionWith(
+  violated: string | null,
+  all: readonly PropertyInfo[],
+  selected: RunRecipe['selected'],
+): RunRecipe['selected'] {
+  const checked = checkedOf(all, selected).map(({ id }) => id);
+  const lacking = all.find(({ id }) => id === violated && !checked.includes(id));
+  return lacking === undefined ? selected : [...(selected ?? checked), lacking.id];
+}
+
 /** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
 function obligationsIn(
-  { header, footer }: Trace,
+  { header }: Trace,
+  violated: string | null,
   checked: readonly PropertyInfo[],
   all: readonly PropertyInfo[],
 ): Obligations {
   const { obligations = { required: [] } } = header;
-  const violated = footer.violation && currentId(footer.violation.property, checked);
   const unchecked = violated === null || checked.some(({ id }) => id === violated) ? [] : [violated];
-  // A deleted property is not required if the run does not check its successor.
-  const required = withCurrentIds(obligations.required, checked).filter((id) => currentId(id, all) === id);
+  // A run that exercised a deleted property need not exercise its successor.
+  const required = obligations.required.filter((id) => currentId(id, all) === id);
   return { ...obligations, required: [...new Set([...required, ...unchecked])] };
 }
 
 /** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */
 function failureIn(
-  { header, footer }: Trace,
+  { header }: Trace,
+  violated: string | null,
   loaded: LoadedSystem,
   recipe: RunRecipe,
   host: Host,
 ): StoredFailure | null {
   const { input, properties } = recipe;
-  const violated = footer.violation && currentId(footer.violation.property, properties);
   const property = properties.find(({ id }) => id === violated);
   if (property === undefined || input.order !== undefined) return null;
   const { configuration, codeDigest, nearby: before, origin } = header;

@@ -1,4 +1,5 @@
 import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
+import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../input/file/defaults.ts';
@@ -40,10 +41,13 @@ export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, [
   PACE_HEADLINE,
 ]);
 
-/** The ids of the properties that a run checks only if its scenario names them. */
-export const ONLY_IF_NAMED: readonly string[] = DECLARED.flatMap(({ id, onlyIfNamed }) =>
-  onlyIfNamed === true ? [id] : [],
-);
+const ONLY_IF_NAMED = DECLARED.filter(({ onlyIfNamed }) => onlyIfNamed === true);
+
+/** Returns the ids of the properties that are checked only because `exercise` names them, by a current or a former id. */
+export function enabledBy(exercise: readonly string[] = []): readonly string[] {
+  const ids = withCurrentIds(exercise, ONLY_IF_NAMED);
+  return ONLY_IF_NAMED.map(({ id }) => id).filter((id) => ids.includes(id));
+}
 
 const WITH_ACCEPTANCE = withHeadlines(DECLARED, [
   ...headlinesOf(DECLARED),
@@ -77,7 +81,7 @@ export const VOCABULARY: Vocabulary = {
 
 /**
  * Returns the properties that can be checked for a kind of system, in checking order, including those of the
- * given objectives. `named` has the items of the scenario's `exercise`.
+ * given objectives. `named` is the result of {@link enabledBy}.
  */
 export function propertiesOf(
   system: SystemKind,

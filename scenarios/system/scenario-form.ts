@@ -31,6 +31,7 @@ import { reviewConfiguration } from './review-configuration.ts';
 import {
   ALL_PROPERTIES,
   VOCABULARY,
+  enabledBy,
   propertiesOf,
   subjectOf,
   validatePropertyIds,
@@ -39,6 +40,7 @@ import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { TIER_SUCCESSORS } from '../properties/former-ids.ts';
+import { currentId } from '../../sim/checks/property/property-selection.ts';
 import { requiredBy } from '../input/file/exercise.ts';
 import { shrunkWithOf } from '../../sim/format/scenario/shrunk-with.ts';
 
@@ -88,7 +90,7 @@ export function clusterForm(
     },
     complaintAbout: (scenario, options) => validateOptions(scenario, options, userProperties),
     propertiesOf: ({ system = 'raft', objectives, acceptance, exercise }) => [
-      ...propertiesOf(system, objectives, acceptance !== undefined, exercise),
+      ...propertiesOf(system, objectives, acceptance !== undefined, enabledBy(exercise)),
       ...userProperties,
     ],
     groupsOf: ({ id, tier }) => [tier, subjectOf(id)],
@@ -112,7 +114,9 @@ export function clusterForm(
         )
         .map(({ id, tier }) => ({ id, groups: [tier, subjectOf(id)] }));
       const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
-      return [...new Set([...requiredBy(exercise, checked), ...objectiveIds, ...userIds, ...(chosen ?? [])])];
+      // A former id requires nothing.
+      const items = exercise.filter((item) => currentId(item, VOCABULARY.successors ?? []) === item);
+      return [...new Set([...requiredBy(items, checked), ...objectiveIds, ...userIds, ...(chosen ?? [])])];
     },
     inputOf: (scenario, seed, { nodes, durationMicros }) =>
       generateRun(scenario, seed, {

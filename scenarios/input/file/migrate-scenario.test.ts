@@ -15,7 +15,7 @@ it('the id of a deleted property selects its successor, but does not exclude it'
   expect(parseScenario('x.yaml', lines.join('\n'), vocabulary)).toMatchObject({
     scenario: {
       properties: ['implying', 'other'],
-      exercise: ['lemma', 'not deleted', 'not conformance'],
+      exercise: ['conformance', 'not deleted', 'not conformance'],
       shrunkWith: { property: 'implying' },
     },
   });

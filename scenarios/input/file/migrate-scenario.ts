@@ -27,13 +27,15 @@ function withDefaultsOfVersion1(scenario: Scenario): Scenario {
   );
 }
 
-/** Replaces the id of each deleted property by that of its successor. */
+/**
+ * Replaces the id of each deleted property by that of its successor. `exercise` stays as it is, because the runs that
+ * exercised a deleted property need not exercise its successor.
+ */
 function withCurrentProperties(scenario: Scenario, successors: readonly PropertyNames[]): Scenario {
-  const { properties = 'all', exercise, shrunkWith } = scenario;
+  const { properties = 'all', shrunkWith } = scenario;
   return {
     ...scenario,
     ...(properties !== 'all' && { properties: withCurrentIds(properties, successors) }),
-    ...(exercise && { exercise: withCurrentIds(exercise, successors) }),
     ...(shrunkWith && {
       shrunkWith: { ...shrunkWith, property: currentId(shrunkWith.property, successors) },
     }),

@@ -1,4 +1,4 @@
-import { HOLDS, testRule } from '../steps/testing/rule-cases.ts';
+import { HOLDS, NOW, testRule } from '../steps/testing/rule-cases.ts';
 
 const update = (node: number, standing: string, refutation = 1, incarnation = 1) => ({
   node,
@@ -6,7 +6,7 @@ const update = (node: number, standing: string, refutation = 1, incarnation = 1)
   refutation,
   incarnation,
 });
-const entry = (node: number, standing: string) => ({ update: update(node, standing) });
+const entry = (node: number, standing: string, since = 0) => ({ update: update(node, standing), since });
 
 /** Returns a function that patches the gossip state before or after a step. */
 const gossipOf = (state: string) => (fields: object) =>
@@ -17,6 +17,31 @@ const gossipOf = (state: string) => (fields: object) =>
     ]),
   );
 const [was, is] = [gossipOf('was'), gossipOf('is')];
+
+testRule(
+  'suspects-get-time',
+  'a suspicion that expires',
+  {
+    cause: 'gossip timer',
+    'was.fixed.settings.gossip': { suspicionIntervals: 4, probeInterval: 100 },
+    ...was({ entries: [entry(1, 'suspect', NOW - 400)] }),
+    ...is({ entries: [entry(1, 'dead', NOW)] }),
+  },
+  [
+    [
+      HOLDS,
+      { ...was({ entries: [entry(1, 'alive')] }), cause: 'gossip-ping' },
+      { ...was({ entries: [entry(1, 'alive')] }), ...is({ entries: [entry(1, 'suspect', NOW)] }) },
+      is({ entries: [entry(1, 'suspect', NOW - 400)] }),
+    ],
+    ['dead after 399 µs', was({ 'entries.0.since': NOW - 399 })],
+    ['dead after 0 µs', was({ entries: [entry(1, 'alive')] })],
+    [
+      '1 µs back',
+      { ...was({ entries: [entry(1, 'alive')] }), ...is({ entries: [entry(1, 'suspect', NOW - 1)] }) },
+    ],
+  ],
+);
 
 const hears = (...fields: Parameters<typeof update>) => ({ 'message.rumours': [update(...fields)] });
 testRule(

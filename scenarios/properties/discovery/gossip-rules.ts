@@ -8,8 +8,37 @@ type GossipUpdate = Entry['update'];
 
 const MESSAGES = ['gossip-ping', 'gossip-ack', 'gossip-ping-request'] as const;
 
-/** The step rule about gossip updates (SWIM: Das, Gupta and Motivala, 2002). */
+/** The step rules about suspicion and gossip updates (SWIM: Das, Gupta and Motivala, 2002). */
 export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
+  controllerRule({
+    id: 'suspects-get-time',
+    subject: 'discovery',
+    sentence:
+      'Unless another node reports the death, a controller declares a node dead only after it has suspected it for at least `suspicionIntervals` probe intervals.',
+    requirements: ['S0.1', 'S0.2'],
+    on: [...MESSAGES, 'gossip timer'],
+    when: ({ was, is }) => was.membership.gossip.entries !== is.membership.gossip.entries,
+    check(step) {
+      const { cause, now, was, is } = step;
+      const { suspicionIntervals, probeInterval } = was.fixed.settings.gossip;
+      for (const { update, since } of is.membership.gossip.entries) {
+        if (update.standing === 'alive') continue;
+        const held = entryIn(was, update.node);
+        if (held?.update.standing === update.standing) continue;
+        if (update.standing === 'suspect' && since < now)
+          return `dates its new suspicion of ${step.name(update.node)} ${now - since} µs back`;
+        const suspected = held?.update.standing === 'suspect' ? now - held.since : 0;
+        if (
+          update.standing === 'dead' &&
+          cause === 'gossip timer' &&
+          suspected < suspicionIntervals * probeInterval
+        )
+          return `declares ${step.name(update.node)} dead after ${suspected} µs of suspicion`;
+      }
+      return null;
+    },
+    expected: 'the suspicion timeout, counted from the start of the suspicion',
+  }),
   controllerRule({
     id: 'newer-rumours-win',
     subject: 'discovery',

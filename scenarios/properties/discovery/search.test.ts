@@ -45,7 +45,6 @@ testCases(
       {},
       { wait: 2 * SECOND },
       { savesFirst: true },
-      { sent: ['hello', 'lookup'] },
       { ...second, savesFirst: true, sent: ['hello', 'lookup'] },
       { wait: 9, input: null },
       { wait: 0, 'first.cluster': 1 },
@@ -53,6 +52,7 @@ testCases(
     ],
     ['repeats its search', { wait: 9 }, { wait: 9, now: 0 }, { wait: 2 * SECOND + 1 }],
     ['a hello to ctrl2', { sent: [] }],
+    ['before its seeds', { sent: ['hello', 'lookup'] }],
     ['one of its services', second, { 'first.fixed.settings.discovery.seeds': [] }],
   ],
 );

@@ -12,7 +12,7 @@ const SEARCH_ORDER = declared({ tier: 'guarantee', subject: 'discovery' }, [
   {
     id: 'searches-in-order',
     sentence:
-      'A controller that starts queries its seeds, and the discovery services from its second round at the latest; while it is blank, it keeps querying all of them, at the intervals that its settings allow.',
+      'A controller that starts queries its seeds first, then also the discovery services; while it is blank, it keeps querying all of them, at the intervals that its settings allow.',
     requirements: ['S0.1', 'S0.2'],
     kind: 'always',
   },
@@ -24,8 +24,8 @@ const SLACK = 1_000_000;
 const CHECK_INTERVAL = 10_000_000;
 
 /**
- * Returns the family with the property that blank controllers search for the others everywhere, and at the
- * right intervals (requirement S0.2).
+ * Returns the family with the property that blank controllers search for the others in the right order and at
+ * the right intervals (requirement S0.2).
  */
 export function search(context: ClusterContext): ClusterFamily {
   return {
@@ -214,8 +214,8 @@ class SearchMonitor implements ClusterMonitor {
   }
 
   /**
-   * Checks that a search round has queried every seed, and every service unless it was the first round of a
-   * node with seeds.
+   * Checks that a search round has queried every seed, and every service. The first round of a node with seeds
+   * queries no service.
    */
   private checkRecipients(node: number, { fixed, raft }: ControllerState, sweeps: number): void {
     if (sweeps === 0) return;
@@ -231,7 +231,16 @@ class SearchMonitor implements ClusterMonitor {
         'none',
       );
     }
-    if (sweeps === 1 && seeds.length > 0) return;
+    if (sweeps === 1 && seeds.length > 0) {
+      if (queried.size > 0)
+        this.violate(
+          node,
+          'queries a service before its seeds have had time to respond',
+          'seeds first',
+          'a lookup',
+        );
+      return;
+    }
     const silent = services.find((service) => !queried.has(service));
     if (silent !== undefined) {
       this.violate(

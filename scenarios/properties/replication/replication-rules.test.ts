@@ -55,6 +55,16 @@ testRule(
 );
 
 testRule(
+  'appends-are-bounded',
+  'a full append',
+  { before: LEADER, 'before.fixed.options.maxAppendEntries': 1, sent: [to(1, 'append', APPEND)] },
+  [
+    [SKIPPED, { sent: [to(1, 'snapshot')] }],
+    ['sends 2 entries', { 'sent.0.message.entries': [noop(2), noop(2)] }],
+  ],
+);
+
+testRule(
   'lost-messages-are-sent-again',
   'lost entries',
   {

@@ -70,6 +70,20 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
     expected: 'the later of the snapshot and its own state, and an acknowledgement',
   }),
   raftRule({
+    id: 'appends-are-bounded',
+    subject: 'replication',
+    sentence: 'An append carries at most `maxAppendEntries` entries.',
+    only: 'leader',
+    when: ({ sent }) => sent.some(({ message }) => message.kind === 'append'),
+    check({ after, sent }) {
+      for (const { message } of sent)
+        if (message.kind === 'append' && message.entries.length > after.fixed.options.maxAppendEntries)
+          return `sends ${message.entries.length} entries in one append`;
+      return null;
+    },
+    expected: 'at most maxAppendEntries',
+  }),
+  raftRule({
     id: 'lost-messages-are-sent-again',
     subject: 'replication',
     sentence:

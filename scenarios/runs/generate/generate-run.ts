@@ -18,7 +18,7 @@ import { DEFAULTS } from '../../input/file/defaults.ts';
 import { changesVersion, nodesOfAction } from '../../input/file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../../input/file/scenario.ts';
 import { isLivenessChecked } from '../../properties/bounds.ts';
-import { ONLY_IF_NAMED } from '../../system/known-properties.ts';
+import { enabledBy } from '../../system/known-properties.ts';
 import { OUTSIDERS } from '../../nodes/raft-cluster/outsiders.ts';
 import { BALANCER, OPERATOR, clientName, memberName } from '../../nodes/raft-cluster/system.ts';
 import { slowestNetwork, withRegionsResolved } from '../../input/regions/regions.ts';
@@ -137,7 +137,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const statedWaits = plan.requests.flatMap(({ after }, position) =>
     after && waitsInFile.has(after) ? [position] : [],
   );
-  const named = ONLY_IF_NAMED.filter((id) => scenario.exercise?.includes(id) === true);
+  const named = enabledBy(scenario.exercise);
   return {
     scenario: scenario.name,
     seed,

@@ -22,8 +22,9 @@ export type PropertyKind = 'always' | 'eventually' | 'sometimes';
  * - `documented`: one of the system's main promises is broken.
  * - `guarantee`: another promise to users is broken.
  * - `lemma`: a step of the protocol's correctness argument does not hold, so a promise can break later.
+ * - `conformance`: the implementation behaves differently, which may be intended. No built-in property has this tier.
  */
-export type PropertyTier = 'documented' | 'guarantee' | 'lemma';
+export type PropertyTier = 'documented' | 'guarantee' | 'lemma' | 'conformance';
 
 /** The description of a property, without its check. */
 export interface PropertyInfo {
@@ -39,6 +40,8 @@ export interface PropertyInfo {
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
   readonly tier?: PropertyTier;
+  /** The path of the file that states the rule. Reports do not show it. */
+  readonly ruleFile?: string;
   /** Set if a run checks the property only when its id is selected. */
   readonly onlyIfNamed?: boolean;
   /** Set by `defineSystem` if the user has listed it, and has given no headlines. Summaries name it first. */
