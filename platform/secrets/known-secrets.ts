@@ -15,7 +15,6 @@ import { Origins } from './origins.ts';
 import { credentialsIn, hideCredentials } from './positions.ts';
 import {
   isCredentialName,
-  isWord,
   looksGenerated,
   mayNameSecretFile,
   partsOf,
@@ -305,7 +304,7 @@ export class KnownSecrets {
     return (this.cached.masker ??= new Masker(this.all()));
   }
 
-  /** Leaves the words and ids that are secret only because an input has them in a credential's position. */
+  /** Leaves the ids that are secret only because an input has them in a credential's position. */
   get shownMasker(): Masker {
     return this.shownMaskers.getOrInsertComputed(this.masker, (masker) => {
       const left = new Set(this.located.keys().filter((value) => this.seen.isAmbiguous(value)));
@@ -348,7 +347,6 @@ export class KnownSecrets {
   private locate(locator: string, file: string, name: string): string | undefined {
     const value = this.ofLocators.getOrInsertComputed(locator, () => this.origins.valueOf(file, locator));
     if (value !== undefined && !this.located.has(value)) {
-      if (isWord(value)) this.seen.add(value);
       this.used.add(value);
       this.located.set(value, name);
       delete this.cached.masker;

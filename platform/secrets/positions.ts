@@ -41,6 +41,8 @@ const NAMED = [
   String.raw`${LINE}${NAME}(?:: |=)(?<value>${WORD}+)(?=[\r\n\\"…]|$)`,
   // A query, a form or a cookie.
   String.raw`(?<=[?&;]|; )${NAME}=(?<value>${WORD}+)`,
+  // An element of XML.
+  String.raw`(?<=<|<\w{1,12}:)${NAME}(?: [^<>]{0,200})?>(?<value>${CHARACTER}+)(?=</|…)`,
 ].map(pattern);
 
 /** The positions at which only a value that looks generated is a credential. */
@@ -65,21 +67,12 @@ const INSERT = pattern(String.raw`\((?<columns>[\w\s,"\x60\\]+)\) values (?<valu
 
 const PASSWORD = String.raw`(?:pass(?:word|wd|phrase)|pwd|\bpass)(?:[_-]?confirm(?:ation)?|\d)?(?:\]|%5D)?`;
 const PASSWORD_NAME = new RegExp(`${PASSWORD}$`, 'i');
-const BEFORE_PASSWORD = new RegExp(
-  String.raw`${PASSWORD}${QUOTE}? ?(?:(?::|=>?) ?${QUOTE}?|is ${QUOTE}|(?:\r\n|\\+r\\+n){2})$`,
-  'i',
-);
-const MAX_LABEL_LENGTH = 50;
 /** A form that was written by hand leaves the symbols of a password as they are. */
 const FORM_PASSWORD = pattern(
   String.raw`(?<=^|[?&\n"']|: |\\n)[\w.%[-]{0,40}${PASSWORD}=(?<value>(?:(?!&|;[\w ]+=)${CHARACTER})+)`,
 );
 /** Matches the code of a message, such as `too_short`. */
 const CODE = /^[a-z][A-Za-z]*(?:[_.-][A-Za-z]+)*$/;
-
-/** Whether the name of a password comes directly before a position. */
-export const followsPassword = (text: string, at: number): boolean =>
-  BEFORE_PASSWORD.test(text.slice(Math.max(0, at - MAX_LABEL_LENGTH), at));
 
 const MIN_MIXED_LENGTH = 20;
 /** The runs of one kind of character are shorter than this on average in a random text, and longer in a name. */

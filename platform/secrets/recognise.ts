@@ -46,13 +46,12 @@ const QUANTITY = /^(?:\d{1,5}[a-z]{0,2}|\d{1,7}00|\d+(?:\.\d+)+)$/;
 const MIN_RANDOM_LENGTH = 16;
 const MIN_ITEM_LENGTH = 8;
 
-/** The defaults of servers and examples, and the words that Lockstep's own files and reports have. */
+/** The defaults of servers and examples, the wrong passwords of tests, and the words that Lockstep's own files and reports have. */
 const PUBLIC_WORDS: ReadonlySet<string> = new Set(
   `admin changeit changeme database default development disabled docker dummy enabled example false guest local
   localhost lockstep mariadb minio minioadmin mongo mongodb mysql password placeholder postgres postgresql production
-  rabbitmq redis required same-origin secret server service staging system testing token undefined`.split(
-    /\s+/,
-  ),
+  rabbitmq redis required same-origin secret server service staging system testing token undefined
+  anything different incorrect mismatch newpassword oldpassword something whatever`.split(/\s+/),
 );
 
 /** Whether a name suggests a secret, as `key` and `sig` do. */
@@ -78,9 +77,6 @@ export function isPlausible(text: string): boolean {
 export function isPassword(text: string): boolean {
   return isPlausible(text) || (text.length >= MIN_ITEM_LENGTH && !PUBLIC_WORDS.has(text.toLowerCase()));
 }
-
-/** Whether a credential may also be an ordinary word or name, so that only its position tells the two apart. */
-export const isWord = (text: string): boolean => /^\p{L}{1,15}$/u.test(text);
 
 /** Whether a text only says where a credential is, as the path of a key file and the URL of a token endpoint do. */
 export const namesResource = (text: string): boolean => KEY_FILE.test(text) || URL_START.test(text);

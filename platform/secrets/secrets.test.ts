@@ -122,11 +122,11 @@ it('hides all of a password whose beginning its position shows', () => {
   expect(maskText(body)).toBe(`{"password":"${'*'.repeat(17)}"}`);
 });
 
-it('keeps a word and a value of a query out of a kept request, but shows them in other positions', () => {
+it('keeps a value of a query out of a kept request, but shows it in other positions', () => {
   const id = '01ARZ3NDEKTSV4RRFFQ69G5FAV';
-  useSecretsOf(temporaryProject({ 'login.js': `send('incorrect', '${id}');` }));
-  const request = { url: `/login?app=${id}`, json: { password: 'incorrect' } };
+  useSecretsOf(temporaryProject({ 'login.js': `send('${id}');` }));
+  const request = { url: `/login?app=${id}` };
   for (const text of [maskYaml(stringify(request)), maskText(JSON.stringify(request))])
-    expect(text).not.toMatch(/incorrect|01ARZ/);
+    expect(text).not.toMatch(/01ARZ/);
   expect(maskText(`/orders/${id} is incorrect`)).toBe(`/orders/${id} is incorrect`);
 });

@@ -46,11 +46,15 @@ it.each([
   expect(seen.hide(other)).toBe(other);
 });
 
-it('hides a word as a password, and the key of a query anywhere', () => {
+it('hides a password that is a word, and the key of a query, anywhere', () => {
   const seen = seenIn({ password: 'sunshine', path: '/maps?key=a1b2c3d4e5f6a7b8' });
-  expect(seen.hide("{ password: 'sunshine' } a1b2c3d4e5f6a7b8")).toBe(
-    "{ password: '********' } ****************",
-  );
+  expect(seen.hide('ann uses sunshine a1b2c3d4e5f6a7b8')).toBe('ann uses ******** ****************');
+});
+
+it('hides the password of an XML element anywhere', () => {
+  const seen = new SeenCredentials();
+  seen.learn('<user>ann-1234</user><wsse:Password Type="text">p@ss-word1</wsse:Password>', true);
+  expect(seen.hide('ann-1234 p@ss-word1')).toBe('ann-1234 **********');
 });
 
 it('hides the longest of the values that begin alike, as a search of all would', () => {

@@ -1,5 +1,4 @@
-import { credentialsIn, followsPassword, generatedInQueries } from './positions.ts';
-import { isWord } from './recognise.ts';
+import { credentialsIn, generatedInQueries } from './positions.ts';
 import { spellingsOf } from './request-fields.ts';
 
 /** The number of characters by which the index finds candidates. No credential is shorter. */
@@ -78,7 +77,7 @@ interface Sighting {
   readonly end: number;
 }
 
-/** The values that have stood in a credential's position. Each but a word is one wherever else it appears. */
+/** The values that have stood in a credential's position. Each is one wherever else it appears. */
 export class SeenCredentials {
   /** The number of values that have ever been added. */
   count = 0;
@@ -125,9 +124,9 @@ export class SeenCredentials {
     return [...new Set([...placed.filter((value) => this.values.has(value)), ...queried, ...others])];
   }
 
-  /** Whether a value may be a word or an id, so that output hides it only in a credential's position. */
+  /** Whether a value may be an id, so that output hides it only in a credential's position. */
   isAmbiguous(value: string): boolean {
-    return isWord(value) || (this.ofQueries.has(value) && !this.values.has(value));
+    return this.ofQueries.has(value) && !this.values.has(value);
   }
 
   /** Replaces each character of each value with an asterisk. `shown` is the text with other characters replaced so. */
@@ -160,9 +159,7 @@ export class SeenCredentials {
     let from = 0;
     for (const { 0: piece, index } of text.matchAll(MARKER_OR_PIECE)) {
       const isMarker = piece.startsWith('((');
-      const value = isMarker
-        ? undefined
-        : this.values.values().find((each) => each.includes(piece) && !isWord(each));
+      const value = isMarker ? undefined : this.values.values().find((each) => each.includes(piece));
       if (!isMarker && value === undefined) continue;
       this.search(text, from, index, found);
       from = index + piece.length;
@@ -179,11 +176,7 @@ export class SeenCredentials {
       if (this.hasHead[hash] === 0 || start < next || isEscaped(text, start)) continue;
       const entries = this.byHead.get(text.slice(start, at + 1));
       const match = entries === undefined ? null : longestIn(entries, text.slice(start, to));
-      if (
-        match === null ||
-        (isWord(match.text) && match.text === match.value && !followsPassword(text, start))
-      )
-        continue;
+      if (match === null) continue;
       next = start + match.length;
       found.push({ value: match.value, start, end: next });
     }
