@@ -182,6 +182,8 @@ describe('the HTML report of a run in a browser', () => {
     await page.locator('.checklist li', { hasText: 'status' }).locator('.peak').click();
     expect(await page.locator('.details').innerText()).toMatch(/online|offline/);
     expect(await shown()).not.toEqual(before);
+    // The timeline follows the event, and the URL gets its zoom a moment later.
+    await page.waitForTimeout(500);
     await page.evaluate('history.back()');
     await expect.poll(shown).toEqual(before);
     await page.reload();

@@ -101,7 +101,7 @@ export function App({
                 selected={event}
                 select={select}
                 zoom={view.zoom}
-                setZoom={(zoom) => change({ zoom }, 'step')}
+                setZoom={(zoom, isMoved) => change({ zoom }, isMoved ? 'step' : 'effect')}
               />
             </Unchanged>
             <EventList run={run} filter={view.filter} selected={event} change={change} />

@@ -46,7 +46,7 @@ export function Timeline({
   readonly select: (event: number) => void;
   /** The window that the reader has moved to, if any. */
   readonly zoom: TimeWindow | null;
-  readonly setZoom: (window: TimeWindow) => void;
+  readonly setZoom: (window: TimeWindow, isMoved: boolean) => void;
 }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef(0);

@@ -9,13 +9,13 @@ const SETTLED_MS = 150;
 
 /**
  * Returns the visible part of the timeline, and a function with which the reader moves it. It follows the selected time, and
- * `zoom` when that comes from the URL.
+ * `zoom` when that comes from the URL. `setZoom` learns whether the reader has moved it.
  */
 export function useTimeWindow(
   run: DecodedRun,
   selectedAt: number,
   zoom: TimeWindow | null,
-  setZoom: (window: TimeWindow) => void,
+  setZoom: (window: TimeWindow, isMoved: boolean) => void,
 ): readonly [TimeWindow, Dispatch<StateUpdater<TimeWindow>>] {
   const [window, setWindow] = useState(() => zoom ?? firstWindow(run));
   const isMoved = useRef(false);
@@ -34,7 +34,7 @@ export function useTimeWindow(
 
   useLayoutEffect(() => {
     if (window === zoom || (zoom === null && !isMoved.current)) return undefined;
-    const timer = setTimeout(() => setZoom(window), SETTLED_MS);
+    const timer = setTimeout(() => setZoom(window, isMoved.current), SETTLED_MS);
     return () => clearTimeout(timer);
   }, [window, zoom]);
 

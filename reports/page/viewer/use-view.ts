@@ -3,8 +3,11 @@ import type { DecodedRun } from '../decoded-run.ts';
 import { hashOf, viewIn } from './view.ts';
 import type { View } from './view.ts';
 
-/** Changes the view. A `step` is one of many small changes, such as a typed letter, which Back undoes together. */
-export type ChangeView = (change: Partial<View>, size?: 'step' | 'jump') => void;
+/**
+ * Changes the view. A `step` is one of many small changes, such as a typed letter, which Back undoes together. An `effect`
+ * follows from the last change, and is undone with it.
+ */
+export type ChangeView = (change: Partial<View>, size?: 'step' | 'jump' | 'effect') => void;
 
 /** Keeps the view in the URL, and follows the browser's history. */
 export function useView(runs: ReadonlyMap<string, DecodedRun>): readonly [View, ChangeView] {
@@ -17,10 +20,11 @@ export function useView(runs: ReadonlyMap<string, DecodedRun>): readonly [View, 
       const { problem: _, ...before } = latest.current.view;
       const next = { ...before, ...changed };
       const hash = hashOf(next, runs);
-      if (hash === location.hash || (size === 'step' && latest.current.wasStep))
+      const { wasStep } = latest.current;
+      if (hash === location.hash || size === 'effect' || (size === 'step' && wasStep))
         history.replaceState(null, '', hash);
       else history.pushState(null, '', hash);
-      latest.current = { view: next, wasStep: size === 'step' };
+      latest.current = { view: next, wasStep: size === 'effect' ? wasStep : size === 'step' };
       setView(next);
     },
     [runs],
