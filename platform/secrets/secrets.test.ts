@@ -130,3 +130,8 @@ it('keeps a value of a query out of a kept request, but shows it in other positi
     expect(text).not.toMatch(/01ARZ/);
   expect(maskText(`/orders/${id} is incorrect`)).toBe(`/orders/${id} is incorrect`);
 });
+
+it('hides a credential whose name is taken for the end of another secret', () => {
+  useSecretsOf(temporaryProject({ '.env': 'DB_SECRET=my-own-password' }));
+  expect(maskText('password=log-word-1\n')).not.toContain('log-word-1');
+});

@@ -4,7 +4,7 @@ import { listOrText, maskLists, maskedList, withLists, withMaskedArrays } from '
 import { mapJsonStrings } from './json-strings.ts';
 import { KnownSecrets } from './known-secrets.ts';
 import { MARKER_START, unmask, variablesNamedIn, withoutNames } from './markers.ts';
-import { hideCredentials, mayNameCredential } from './positions.ts';
+import { credentialsIn, hideCredentials, mayNameCredential } from './positions.ts';
 import { shareCredentials } from './shared-credentials.ts';
 import { mapYamlStrings } from './yaml-strings.ts';
 
@@ -44,7 +44,12 @@ function maskKnown(text: string): string {
 
 /** Does so in a text that is only shown, where {@link hideSeen} follows. */
 function maskShown(text: string): string {
-  return knownSecrets().shownMasker.mask(text, 'edges');
+  const { shownMasker, seen } = knownSecrets();
+  const masked = shownMasker.mask(text, 'edges');
+  // A marker can take the place of a credential's name, which is the end of the secret `my-password`.
+  if (masked !== text)
+    for (const value of credentialsIn(text)) if (shownMasker.mask(value, 'edges') === value) seen.add(value);
+  return masked;
 }
 
 /** Hides what stands where a credential does, and notes it. The result depends on no earlier text, so a run may use it. */

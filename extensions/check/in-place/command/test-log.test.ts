@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { useSecretsOf } from '../../../../platform/secrets/secrets.ts';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { finishTestLog, openTestLog } from './test-log.ts';
 
@@ -27,7 +28,9 @@ it('continues after the tests have removed its folder', () => {
 });
 
 it('hides a credential at the end that it has taken before its name was known', () => {
-  const path = join(temporaryProject({}), 'tests.log');
+  const directory = temporaryProject({});
+  useSecretsOf(directory);
+  const path = join(directory, 'tests.log');
   const write = openTestLog(path);
   for (const text of ['trying log-word-1\n', 'password=log-word-1\n']) write(text);
   finishTestLog(path);
