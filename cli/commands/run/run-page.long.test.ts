@@ -187,6 +187,7 @@ describe('the HTML report of a run in a browser', () => {
     await page.evaluate('history.back()');
     await expect.poll(shown).toEqual(before);
     await page.reload();
+    await page.locator('.axis').waitFor();
     await expect.poll(shown).toEqual(before);
     expect(errors).toEqual([]);
   });
