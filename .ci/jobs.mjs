@@ -27,7 +27,8 @@ const OLDEST_NODE = '26.0.0';
 const FRESH_SECONDS = 1200;
 
 /**
- * How many seconds each task takes on two cores, beside other tasks. The queue orders the tasks by these times.
+ * How many seconds each task takes on two cores, beside other tasks. The queue orders the tasks by these times. Those of
+ * long tasks are CPU times, and the round ones among them are estimates.
  *
  * @type {Readonly<Record<string, number>>}
  */
@@ -47,11 +48,11 @@ const SECONDS = {
   'fresh chaos': FRESH_SECONDS,
   'fresh swarm': FRESH_SECONDS,
   'fresh scenarios': FRESH_SECONDS,
-  'known bugs': 100,
+  'known bugs': 148,
   'bugs by seeds': 600,
   centre: 150,
-  'correct changes': 600,
-  outputs: 600,
+  'correct changes': 1473,
+  outputs: 153,
   'kept-cluster': 600,
   'kept-examples': 600,
   'versions 1/2': 150,
@@ -72,7 +73,7 @@ const SECONDS = {
   'live members': 900,
   'operated controllers': 700,
   'operated members': 700,
-  'live bugs': 600,
+  'live bugs': 3600,
   'application vendure': 200,
   'application next': 200,
   'application node-red': 200,
@@ -97,18 +98,18 @@ const SECONDS = {
   'install Go for benchmarks': 1,
   'long tests benchmarks': 600,
   'long tests search': 600,
-  'long tests scenarios': 600,
+  'long tests scenarios': 366,
   'long tests quiet-or-broken': 600,
   'long tests remedies': 600,
-  'long tests check': 600,
-  'long tests in-place': 600,
+  'long tests check': 733,
+  'long tests in-place': 885,
   'long tests since': 600,
   'install MySQL': 60,
   'tests on MySQL': 120,
-  'long tests live': 600,
+  'long tests live': 403,
   'long tests clusters': 600,
-  'long tests procedures': 600,
-  'long tests deployment': 600,
+  'long tests procedures': 753,
+  'long tests deployment': 244,
   'servers 1/2': 300,
   'servers 2/2': 300,
   'long tests balancer': 600,
@@ -290,7 +291,7 @@ export const GATE = [
 ];
 
 /**
- * The long jobs: at most 25 minutes each on two cores.
+ * The long jobs. Each should take at most 25 minutes on two cores.
  *
  * @type {readonly Job[]}
  */
