@@ -187,7 +187,7 @@ describe('the HTML report of a run in a browser', () => {
     await page.evaluate('history.back()');
     await expect.poll(shown).toEqual(before);
     await page.reload();
-    await page.locator('.axis').waitFor();
+    await page.locator('.details h2').waitFor();
     await expect.poll(shown).toEqual(before);
     expect(errors).toEqual([]);
   });
