@@ -1,3 +1,4 @@
+import { noteRow } from '../shared/row-credentials.ts';
 import { shortenStatements } from '../shared/short-statement.ts';
 import { COMMAND, parseResponse, parsePackets, rowsOf } from './protocol.ts';
 import type { ServerResponse } from './protocol.ts';
@@ -21,9 +22,9 @@ export function formatResult(response: ServerResponse, statement = ''): string {
   const count = rowCount(response.rows.length);
   // The rows of a prepared statement are binary and begin with 0.
   if (row === undefined || row[0] === 0 || others.length > 0) return count;
-  return `${count}: ${Object.values(rowsOf(response)[0] ?? {})
-    .map(String)
-    .join(', ')}`;
+  const [fields = {}] = rowsOf(response);
+  noteRow(Object.keys(fields), Object.values(fields));
+  return `${count}: ${Object.values(fields).map(String).join(', ')}`;
 }
 
 /** Formats MariaDB protocol packets for the trace. Returns null if the bytes belong to another protocol. */

@@ -1,4 +1,9 @@
+import { abbreviateGenerated } from '../../../../platform/secrets/positions.ts';
+import { noteRow } from '../shared/row-credentials.ts';
 import type { Message } from './messages.ts';
+
+/** The size of what follows a column's name in a RowDescription message. */
+const COLUMN_BYTES = 18;
 
 /** Formats a parameter or column value as an SQL literal. */
 function formatParameter(value: Buffer | null): string {
@@ -28,6 +33,15 @@ class FieldReader {
   readUInt16(): number {
     this.at += 2;
     return this.at > this.body.length ? 0 : this.body.readUInt16BE(this.at - 2);
+  }
+
+  /** Reads the names in a RowDescription message. */
+  columns(): readonly string[] {
+    return Array.from({ length: this.readUInt16() }, () => {
+      const name = this.text();
+      this.at += COLUMN_BYTES;
+      return name;
+    });
   }
 
   /** Reads a list of length-prefixed values. */
@@ -88,17 +102,27 @@ export function endsTransaction(statement: string): boolean {
 export function resultsIn(messages: readonly Message[]): readonly string[] {
   const results: string[] = [];
   let rows: string[] = [];
+  let columns: readonly string[] | null = null;
   for (const { kind, body } of messages) {
-    if (kind === 'D') rows.push(new FieldReader(body).values().map(formatParameter).join(', '));
+    if (kind === 'T') columns = new FieldReader(body).columns();
+    if (kind === 'D') rows.push(formatRow(new FieldReader(body).values(), columns));
     if (kind === 'E') results.push(`the error "${errorField(body, 'M')}"`);
     if (kind !== 'C') continue;
     const tag = new FieldReader(body).text();
     const count = rows.length === 1 ? '1 row' : `${rows.length} rows`;
     if (rows.length > 0) results.push(`${count}: ${rows.join('; ')}`);
     else results.push(tag === 'SELECT 0' ? 'no rows' : tag);
-    rows = [];
+    [rows, columns] = [[], null];
   }
   return results;
+}
+
+/** A driver may have a prepared statement described only once, and then any column can hold a credential. */
+function formatRow(values: readonly (Buffer | null)[], columns: readonly string[] | null): string {
+  const text = values.map(formatParameter).join(', ');
+  if (columns === null) return abbreviateGenerated(text);
+  noteRow(columns, values);
+  return text;
 }
 
 /** Describes the notifications in the server's messages. */

@@ -1,6 +1,7 @@
 import { recordSqliteCall } from '../../calls/sqlite-calls.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
+import { noteRow } from '../shared/row-credentials.ts';
 import { statementAction } from '../shared/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
@@ -109,7 +110,9 @@ export class PreparedStatement {
     const values = Array.from({ length: this.columnCount }, (_, column) =>
       readValue(this.library, 'column', [this.handle, column], converters),
     );
-    if (this.rows <= MAX_TRACED_ROWS) this.tracedRows.push(values);
+    if (this.rows > MAX_TRACED_ROWS) return values;
+    this.tracedRows.push(values);
+    noteRow(this.columnNames(), values);
     return values;
   }
 
