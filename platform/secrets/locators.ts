@@ -77,7 +77,7 @@ export function locatorOf(value: string, text: string): string | null {
 
 /**
  * Returns the value of a locator. `text` is the one that it was made for. The value may since have moved, also to one
- * of the `others`. What stands in its former place is never taken for it, because that may be any text.
+ * of the `others`. The text at its old position is never used instead, because that may be any text.
  */
 export function locate(locator: string, text: string, others: () => readonly string[]): string | undefined {
   const [, context, length, digest = ''] = LOCATOR.exec(locator) ?? [];
