@@ -16,8 +16,10 @@ describe('the launcher', () => {
 
   const sim = (...args: string[]): Promise<Outcome> =>
     repository.run('node', 'cli/launch.mjs', 'sim', ...args);
-  const bundles = (): string[] =>
-    readdirSync(join(repository.path, 'build')).filter((name) => name.endsWith('.mjs'));
+  const built = (pattern: RegExp): string[] =>
+    readdirSync(join(repository.path, 'build')).filter((name) => pattern.test(name));
+  const bundles = (): string[] => built(/^sim-.*\.mjs$/);
+  const entryScripts = (): string[] => built(/\.mjs\.js$/);
 
   test('passes on the arguments and the exit code', async () => {
     repository.write(
@@ -57,6 +59,39 @@ describe('the launcher', () => {
     expect(bundles()).toHaveLength(2);
   });
 
+  test('bundles only core again after an edit of core', async () => {
+    repository.write('cli/main.ts', "import { x } from '../core/x.ts';\nprocess.stdout.write(x);\n");
+    for (const x of ['one', 'two']) {
+      repository.write('core/x.ts', `export const x = '${x}';\n`);
+      expect((await sim()).stdout).toBe(x);
+    }
+    expect(entryScripts()).toHaveLength(1);
+  });
+
+  test('notices an edit that was saved while the bundle was built', async () => {
+    repository.write('cli/main.ts', says('one'));
+    const edit = `import fs from 'node:fs';
+      import { syncBuiltinESMExports } from 'node:module';
+      const { renameSync } = fs;
+      fs.renameSync = (from, to) => {
+        renameSync(from, to);
+        if (to.endsWith('.mjs.js')) fs.writeFileSync('cli/main.ts', ${JSON.stringify(says('two'))});
+      };
+      syncBuiltinESMExports();`;
+    repository.write('edit.mjs', edit);
+    const first = await repository.run('node', '--import', './edit.mjs', 'cli/launch.mjs', 'sim');
+    expect(first.stdout).toBe('one');
+    expect((await sim()).stdout).toBe('two');
+  });
+
+  test('patches a known bug outside core into scripts of its own', async () => {
+    repository.write('cli/main.ts', says('one'));
+    const patches = [{ file: 'cli/main.ts', find: "'one'", replace: "'two'" }];
+    repository.write('scenarios/mutants/other.json', JSON.stringify({ id: 'other', patches }));
+    expect((await sim('--mutant', 'other')).stdout).toBe('two');
+    expect((await sim()).stdout).toBe('one');
+  });
+
   test('caches compiled code, and ignores a cache that is corrupt or belongs to other code', async () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
@@ -64,7 +99,7 @@ describe('the launcher', () => {
     const [cache = ''] = readdirSync(build).filter((name) => /\.mjs\.js\.\d+\.cache$/.test(name));
     const kept = readFileSync(join(build, cache));
     // V8 itself would accept the cache of any script with the same length.
-    const script = join(build, `${bundles().join()}.js`);
+    const script = join(build, entryScripts().join());
     const source = readFileSync(script, 'utf8');
     writeFileSync(script, source.replace('"one"', '"two"'));
     expect((await sim()).stdout).toBe('two');
@@ -112,10 +147,7 @@ describe('the launcher', () => {
     repository.write('scenarios/mutants/vote-twice.json', JSON.stringify({ id: 'vote-twice', patches }));
     expect((await sim('--mutant', 'vote-twice')).stdout).toBe('twice');
     expect((await sim('--mutant=vote-twice')).stdout).toBe('twice');
-    const entryScripts = readdirSync(join(repository.path, 'build')).filter((name) =>
-      name.endsWith('.mjs.js'),
-    );
-    expect(entryScripts, 'only core is bundled again').toHaveLength(1);
+    expect(entryScripts(), 'only core is bundled again').toHaveLength(1);
     expect((await sim()).stdout).toBe('once');
     // An unknown bug is for the command to report.
     expect((await sim('--mutant', 'vote-thrice')).stdout).toBe('once');
@@ -191,10 +223,11 @@ describe('the launcher', () => {
     const left = readdirSync(join(repository.path, 'build'))
       .filter((name) => name !== 'ci')
       .sort();
-    expect(left.filter((name) => !/^sim-[0-9a-f]{16}\.mjs/.test(name))).toEqual([
+    expect(left.filter((name) => !/^sim(\.shared)?-[0-9a-f]{16}\.mjs/.test(name))).toEqual([
       'bench-1.mjs',
       ...[5, 6, 7, 8].flatMap((i) => [`sim-${i}.mjs`, `sim-${i}.mjs.1.cache`]),
       'sim.json',
+      'sim.shared.json',
     ]);
   });
 

@@ -12,8 +12,8 @@ import { showSourcesInStacks } from './source-stacks.mjs';
  * Runs a bundle with the code that V8 compiled for it in earlier processes.
  *
  * The bundle NAME.mjs only calls this module. Its code is in scripts, because Node gives a program no access to the
- * compiled code of modules: NAME.mjs.core.js has `core/`, and NAME.mjs.js and NAME.mjs.chunks/ have the rest. A variant
- * with a known bug or with probes has only its own `core/`, and shares the rest with the ordinary bundle.
+ * compiled code of modules: NAME.mjs.core.js has `core/`, and SHARED.js and SHARED.chunks/ have the rest. Variants
+ * that differ in `core/`, by an edit, a known bug or probes, share the rest.
  *
  * The cache of a script is SCRIPT.TAG.cache, one for each version and configuration of V8. It only saves time:
  * a cache that is missing, corrupt or outdated is ignored, and so is a failure to write one.

@@ -37,7 +37,7 @@ export async function buildPackage() {
     variantScripts({ file }),
     variantScripts({
       file: join(DIST, 'command+coverage.mjs'),
-      ordinary: file,
+      shared: file,
       coverage: true,
       isInstalled: true,
     }),

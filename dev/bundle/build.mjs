@@ -13,14 +13,14 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT, allSources, digestOf, sharedScripts, variantScripts } from './bundle.mjs';
+import { ROOT, allSources, digestOf, sharedScripts, sourcesOf, variantScripts } from './bundle.mjs';
 import { descriptionOf, mutatedSources } from './mutate.mjs';
 
 /**
- * Bundles an entry point of a checkout on first use and whenever a source file has changed. A stamp file,
- * build/<entry>.json, records a fingerprint of the sources' sizes and timestamps, so an unchanged tree costs
- * one stat per file. If the fingerprint differs, the contents decide: a bundle is named after their digest,
- * build/<entry>-<digest>.mjs.
+ * Bundles an entry point of a checkout in two parts, `core/` and the rest, each on first use and whenever one of its
+ * source files has changed. A stamp file, build/<part>.json, records a fingerprint of the sources' sizes and
+ * timestamps, so an unchanged tree costs one stat per file. If the fingerprint differs, the contents decide: a part
+ * is named after their digest, build/<part>-<digest>.mjs.
  */
 
 /** The main source file of each bundled command, by entry name. */
@@ -65,25 +65,36 @@ const UNWRITABLE = ['EROFS', 'EACCES', 'EPERM'];
  * @throws {Error} if bundling fails, the mutant does not apply, or a required bundle cannot be written
  */
 export async function bundleOf(entry, mutant, coverage = false) {
+  const patched = mutant === undefined ? null : mutatedSources(mutant);
+  const bug = patched === null ? undefined : { mutant: String(mutant), patched };
+  const shared = await sharedScriptsOf(entry, bug);
+  const name = [entry, ...(bug ? [bug.mutant] : []), ...(coverage ? ['coverage'] : [])].join('+');
+  // The name of the shared scripts stands for all other sources, as they were when those scripts were built.
+  const made = [`build/${basename(shared)}`, ...sourcesOf('core'), ...(bug ? descriptionOf(bug.mutant) : [])];
+  const variant = await cached(entry, name, made, (file) =>
+    variantScripts({ file, shared, coverage, ...bug }),
+  );
+  return pathToFileURL(variant).href;
+}
+
+/**
+ * Returns the path that names the scripts with all of an entry's code except `core/`, and rebuilds them first if
+ * their sources have changed. They and their code caches outlive a change of `core/`.
+ *
+ * @param {string} entry
+ * @param {{ mutant: string, patched: ReadonlyMap<string, string> }} [bug] one outside `core/` gets its own scripts
+ */
+export async function sharedScriptsOf(entry, bug) {
   const main = ENTRIES.get(entry);
   if (main === undefined) throw new Error(`no entry '${entry}': ${[...ENTRIES.keys()].join(' or ')}`);
-  const sources = [...new Set([...allSources(), main]), ...SETTINGS];
-  const ordinary = await cached(entry, entry, sources, async (file) => [
-    ...(await sharedScripts(main, { file, imported: 'few' })),
-    ...(await variantScripts({ file })),
+  const isShared = (/** @type {string} */ path) => !path.startsWith('core/');
+  const own = bug?.patched.keys().some(isShared) ? bug : undefined;
+  const sources = [...new Set([...allSources().filter(isShared), main]), ...SETTINGS];
+  const name = own ? `${entry}.shared+${own.mutant}` : `${entry}.shared`;
+  return cached(entry, name, [...sources, ...(own ? descriptionOf(own.mutant) : [])], async (file) => [
+    ...(await sharedScripts(main, { file, imported: 'few', ...own })),
+    { path: file, contents: '// The scripts with this name are complete.\n' },
   ]);
-  const mutated = mutant === undefined ? null : mutatedSources(mutant);
-  const bug = mutated === null ? null : { mutant: String(mutant), patched: mutated };
-  if (bug === null && !coverage) return pathToFileURL(ordinary).href;
-  const name = [entry, ...(bug === null ? [] : [bug.mutant]), ...(coverage ? ['coverage'] : [])].join('+');
-  const made = [...sources, ...(bug === null ? [] : descriptionOf(bug.mutant))];
-  // A bug of the simulator itself is in the shared scripts, so its variant needs its own.
-  const isShared = [...(mutated?.keys() ?? [])].every((path) => path.startsWith('core/'));
-  const variant = await cached(entry, name, made, async (file) => [
-    ...(isShared ? [] : await sharedScripts(main, { file, imported: 'few', ...bug })),
-    ...(await variantScripts({ file, ...(isShared && { ordinary }), coverage, ...bug })),
-  ]);
-  return pathToFileURL(variant).href;
 }
 
 /**
@@ -113,7 +124,8 @@ async function cached(entry, name, made, build) {
     // If a source changed during the build, the earlier fingerprint no longer matches, and the next use
     // rebuilds.
     writeAtomically(stampFile, JSON.stringify({ fingerprint, bundle }));
-    prune(name === entry ? `${entry}-` : `${entry}+`, bundle);
+    // The variants with known bugs or probes count together.
+    prune(`${name}-`.replace(/\+.*/, '+'), bundle);
   } catch (error) {
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
     if (!UNWRITABLE.includes(code)) throw error;

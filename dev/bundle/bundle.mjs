@@ -66,7 +66,7 @@ export function codeDigest(mutantFiles = []) {
  *
  * @param {string} main the entry's source file, as a path from the root
  * @param {object} setting
- * @param {string} setting.file the absolute path of the ordinary variant
+ * @param {string} setting.file the absolute path with which the names of the scripts begin
  * @param {'few' | 'all'} setting.imported the packages that stay external: all, or those in {@link IMPORTED}
  * @param {boolean} [setting.isInstalled] whether messages name the commands of an installed package
  * @param {ReadonlyMap<string, string>} [setting.patched] sources that replace files, by path from the root
@@ -101,7 +101,7 @@ export function sharedScripts(main, { file, imported, isInstalled = false, patch
  *
  * @param {object} setting
  * @param {string} setting.file the absolute path of the variant
- * @param {string} [setting.ordinary] the `file` of {@link sharedScripts}, in the same folder. Default: `file`.
+ * @param {string} [setting.shared] the `file` of {@link sharedScripts}, in the same folder. Default: `file`.
  * @param {ReadonlyMap<string, string>} [setting.patched] sources that replace files, by path from the root
  * @param {string} [setting.mutant] the id of the known bug that has patched them
  * @param {boolean} [setting.coverage] whether the built-in system's code gets probes
@@ -111,14 +111,14 @@ export function sharedScripts(main, { file, imported, isInstalled = false, patch
  */
 export async function variantScripts({
   file,
-  ordinary = file,
+  shared = file,
   patched = new Map(),
   mutant,
   coverage = false,
   isInstalled = false,
 }) {
   const description = mutant === undefined ? [] : descriptionOf(mutant);
-  const probes = `./${basename(ordinary)}.probes.js`;
+  const probes = `./${basename(shared)}.probes.js`;
   const instrumented = coverage ? await instrumentedSources(ROOT, patched, probes) : null;
   const modules = sourcesOf('core');
   const contents = [
@@ -135,7 +135,7 @@ export async function variantScripts({
   });
   /** @type {import('../../cli/load-bundle.mjs').Variant} */
   const variant = {
-    entry: `${basename(ordinary)}.js`,
+    entry: `${basename(shared)}.js`,
     codeDigest: codeDigest(description),
     programDigest: digestOf([...allSources(), ...description]),
     ...(mutant !== undefined && { mutant }),
@@ -237,7 +237,7 @@ export function digestOf(paths) {
  * @param {string} folder
  * @returns {string[]}
  */
-function sourcesOf(folder) {
+export function sourcesOf(folder) {
   if (!existsSync(join(ROOT, folder))) return [];
   return readdirSync(join(ROOT, folder), { withFileTypes: true })
     .sort((a, b) => (a.name < b.name ? -1 : 1))

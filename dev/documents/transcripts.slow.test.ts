@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { createBackend } from '../../runner/create-backend.ts';
-import { bundleOf } from '../bundle/build.mjs';
+import { bundleOf, sharedScriptsOf } from '../bundle/build.mjs';
 import { variantScripts } from '../bundle/bundle.mjs';
 import { commandsOf } from './testing/page-commands.ts';
 import { ROOT, block, manual } from './testing/readme.ts';
@@ -75,10 +75,10 @@ it('the guide to debugging introduces a bug in a unique line, and shows its repo
     /<!-- change: (\S+) -->\n\n```diff\n-(.*)\n\+(.*)\n```/.exec(manual.get(page) ?? '') ?? [];
   const whole = readFileSync(join(ROOT, file), 'utf8');
   expect(whole.split(`${before}\n`)).toHaveLength(2);
-  const ordinary = fileURLToPath(await bundleOf('sim'));
-  const bundle = join(dirname(ordinary), 'sim+debugging-example.mjs');
+  const shared = await sharedScriptsOf('sim');
+  const bundle = join(dirname(shared), 'sim+debugging-example.mjs');
   const patched = new Map([[file, whole.replace(before, after)]]);
-  for (const { path, contents } of await variantScripts({ file: bundle, ordinary, patched }))
+  for (const { path, contents } of await variantScripts({ file: bundle, shared, patched }))
     writeFileSync(path, contents);
 
   let [seed, stdout] = [0, ''];

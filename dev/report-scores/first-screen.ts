@@ -2,9 +2,8 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { scenarioOption } from '../../runner/mutants/mutant-search.ts';
-import { bundleOf } from '../bundle/build.mjs';
+import { sharedScriptsOf } from '../bundle/build.mjs';
 import { ROOT, variantScripts } from '../bundle/bundle.mjs';
 import type { Bug } from './bugs.ts';
 
@@ -27,10 +26,10 @@ export interface ShownFailure {
  * @throws {Error} if the command ends without a verdict
  */
 export async function firstFailure(bug: Bug, shrinks: boolean): Promise<ShownFailure | null> {
-  const ordinary = fileURLToPath(await bundleOf('sim'));
+  const shared = await sharedScriptsOf('sim');
   const out = mkdtempSync(join(tmpdir(), 'lockstep-score-'));
   const file = join(ROOT, 'build', `${basename(out)}.mjs`);
-  const scripts = await variantScripts({ file, ordinary, patched: bug.sources });
+  const scripts = await variantScripts({ file, shared, patched: bug.sources });
   try {
     for (const { path, contents } of scripts) writeFileSync(path, contents);
     const { code, output } = await run([
