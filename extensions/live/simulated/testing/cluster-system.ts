@@ -6,7 +6,7 @@ import { FOREIGN, SPARE, foundersOf, machineOf } from './documented/site.ts';
 import type { Site } from './documented/site.ts';
 import { DOCUMENTED_HEADLINES, specifications } from './documented/specifications.ts';
 import { watchedPlan } from './documented/watched-plan.ts';
-import { generatePlan } from './generate-plan.ts';
+import { THEMES, generatePlan } from './generate-plan.ts';
 import { machineOptions } from './machine-options.ts';
 import { clusterProperties } from './properties.ts';
 
@@ -94,6 +94,12 @@ export function clusterSystem(role: Role): DefinedSystem {
         ...flag,
         ...(role === 'controller' && { default: 1 }),
         summary: 'Whether the service uses the option join.',
+      },
+      theme: {
+        kind: 'choice',
+        of: ['any', ...Object.keys(THEMES)],
+        default: 'any',
+        summary: 'The main event of each run that it fits.',
       },
     },
     nodes(settings) {

@@ -8,7 +8,7 @@ import type { Plan } from './plan.ts';
 const TOO_MANY = 1_100;
 
 /** Strangers occupy a port. The web port of a service on `lockstep/raft` is the user's own, so it is left alone. */
-function crowdedPort(plan: Plan): void {
+export function crowdedPort(plan: Plan): void {
   const { random } = plan;
   const crowd: Crowd = {
     host: plan.host(),
@@ -23,7 +23,7 @@ function crowdedPort(plan: Plan): void {
 }
 
 /** Single connections are reset, or lose all further packets, as behind a firewall that has forgotten them. */
-function brokenConnections(plan: Plan): void {
+export function brokenConnections(plan: Plan): void {
   const end = FORMED + 8 * SECOND;
   for (let left = plan.random.pick([3, 12]); left > 0; left -= 1) {
     const at = plan.time(FORMED, end);
@@ -47,9 +47,3 @@ export function lateMessages(plan: Plan): void {
   for (let left = 5; left > 0; left -= 1)
     plan.call(plan.time(at, at + 15 * SECOND), CLIENT, 'writeAndBackUp', leader, follower);
 }
-
-/** The main events of a run that concern who is connected to a member, with their weights. */
-export const CONNECTION_THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
-  [crowdedPort, 1],
-  [brokenConnections, 1],
-];

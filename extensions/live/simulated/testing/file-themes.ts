@@ -1,9 +1,8 @@
 import { MILLISECOND, SECOND } from 'lockstep';
-import type { InputParts } from 'lockstep';
 import { CLIENT } from './deployment.ts';
 import type { FileChange } from './machine/file-changes.ts';
 import { FORMED } from './plan.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, Traits } from './plan.ts';
 
 /* The themes in which a running member's files change. They have no other faults, so their outcome is certain. */
 
@@ -18,7 +17,8 @@ const CHANGES: readonly FileChange[] = [
 /** Enough writes for several snapshots, after which the leader no longer has the commands that a follower lacks. */
 const WRITES = 60;
 
-function lostFiles(plan: Plan, streams: boolean): void {
+/** A member's folder or files are deleted, moved or replaced while it runs. */
+export function lostFiles(plan: Plan, { streams }: Traits): void {
   const { random } = plan;
   const host = plan.host();
   const at = plan.time(FORMED + 3 * SECOND, FORMED + 10 * SECOND);
@@ -37,7 +37,7 @@ function lostFiles(plan: Plan, streams: boolean): void {
 }
 
 /** A follower that has been away needs a snapshot, and that of the leader is damaged. */
-function damagedSnapshot(plan: Plan): void {
+export function damagedSnapshot(plan: Plan): void {
   const [leader = '', follower = ''] = plan.random.shuffle(plan.hosts);
   const from = FORMED + 3 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
@@ -45,13 +45,4 @@ function damagedSnapshot(plan: Plan): void {
   for (let count = 0; count < WRITES; count += 1)
     plan.call(from + count * 250 * MILLISECOND, CLIENT, 'write', leader);
   plan.call(plan.end - SECOND, leader, 'damageSnapshots');
-}
-
-/** Returns the themes that fit a run's settings, with their weights. */
-export function fileThemes({ settings }: InputParts): (readonly [(plan: Plan) => void, number])[] {
-  const streams = settings?.['streams'] === 1;
-  return [
-    [(plan) => lostFiles(plan, streams), 2],
-    ...(streams && settings['compacts'] === 1 ? [[damagedSnapshot, 4] as const] : []),
-  ];
 }

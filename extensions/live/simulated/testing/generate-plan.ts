@@ -1,14 +1,21 @@
 import { MILLISECOND, MINUTE, SECOND } from 'lockstep';
 import type { Fault, InputParts, Micros, RandomSource } from 'lockstep';
 import type { Visitor } from './client/visitors.ts';
-import { CONNECTION_THEMES, lateMessages } from './connection-themes.ts';
+import { brokenConnections, crowdedPort, lateMessages } from './connection-themes.ts';
 import { CLIENT } from './deployment.ts';
 import type { Role } from './deployment.ts';
-import { fileThemes } from './file-themes.ts';
+import { damagedSnapshot, lostFiles } from './file-themes.ts';
 import { lostMinority } from './lost-minority.ts';
 import type { DataLoss } from './machine/supervisor.ts';
 import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END, Plan } from './plan.ts';
-import { UPGRADE_THEMES } from './service-upgrade.ts';
+import type { Traits } from './plan.ts';
+import {
+  abruptUpgrade,
+  isolatedLeader,
+  lostUpgrade,
+  rollingUpgrade,
+  undeclaredUpgrade,
+} from './service-upgrade.ts';
 
 /** A long partition is rare, because it costs as much as several other runs. */
 const LONG_PARTITION = { chance: 0.05, duration: 30 * MINUTE };
@@ -102,17 +109,50 @@ function slowCluster(plan: Plan): void {
   plan.call(plan.time(FORMED + 2 * SECOND, FORMED + 5 * SECOND), CLIENT, 'transferTo', plan.host());
 }
 
-/** The main events that a run can have, with their weights. */
-const THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
-  [(plan) => mixFaults(plan, FORMED), 3],
-  [faultsWhileForming, 2],
-  [dataLoss, 4],
-  [slowLeader, 1],
-  [majorityRestart, 1],
-  [lostMinority, 4],
-  [overload, 1],
-  ...CONNECTION_THEMES,
-];
+/** The main event of a run. */
+interface Theme {
+  readonly add: (plan: Plan, traits: Traits) => void;
+  readonly weight: number;
+  /** Default: it fits every deployment. */
+  readonly fits?: (traits: Traits) => boolean;
+}
+
+const ofMembers = ({ isMember }: Traits): boolean => isMember;
+
+/** The themes by their names, which the setting `theme` takes. */
+export const THEMES: Readonly<Record<string, Theme>> = {
+  'mixed-faults': { add: (plan) => mixFaults(plan, FORMED), weight: 3 },
+  'faults-while-forming': { add: faultsWhileForming, weight: 2 },
+  'data-loss': { add: dataLoss, weight: 4 },
+  'slow-leader': { add: slowLeader, weight: 1 },
+  'majority-restart': { add: majorityRestart, weight: 1 },
+  'lost-minority': { add: lostMinority, weight: 4 },
+  overload: { add: overload, weight: 1 },
+  'crowded-port': { add: crowdedPort, weight: 1 },
+  'broken-connections': { add: brokenConnections, weight: 1 },
+  'lost-files': { add: lostFiles, weight: 2 },
+  'damaged-snapshot': {
+    add: damagedSnapshot,
+    weight: 4,
+    fits: ({ streams, compacts }) => streams && compacts,
+  },
+  'rolling-upgrade': { add: rollingUpgrade, weight: 2, fits: ofMembers },
+  'abrupt-upgrade': { add: abruptUpgrade, weight: 1, fits: ofMembers },
+  'undeclared-upgrade': { add: undeclaredUpgrade, weight: 1, fits: ofMembers },
+  'lost-upgrade': { add: lostUpgrade, weight: 1, fits: ofMembers },
+  'isolated-leader': { add: isolatedLeader, weight: 1, fits: ofMembers },
+  'late-messages': { add: lateMessages, weight: 1, fits: ({ isMember }) => !isMember },
+  // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
+  'slow-cluster': { add: slowCluster, weight: 2, fits: ({ compacts }) => !compacts },
+};
+
+/** Adds the theme that the settings name. If they name none, or it does not fit them, the seed chooses one. */
+function addTheme(plan: Plan, { theme, streams, compacts }: InputParts['settings'] = {}): void {
+  const traits = { isMember: plan.role === 'member', streams: streams === 1, compacts: compacts === 1 };
+  const fitting = Object.values(THEMES).filter(({ fits }) => fits?.(traits) ?? true);
+  const named = fitting.find((each) => each === THEMES[String(theme)]);
+  (named ?? plan.random.weighted(fitting.map((each) => [each, each.weight]))).add(plan, traits);
+}
 
 function addWorkload(plan: Plan): void {
   const { random } = plan;
@@ -169,13 +209,7 @@ export function generatePlan(role: Role, random: RandomSource, input: InputParts
   // A shorter run has no room for a theme, and only forms and audits the cluster.
   if (input.chaos < MINUTE) return { faults: [] };
   const plan = new Plan(random, role, input.faults);
-  const themes = [
-    ...THEMES,
-    ...fileThemes(input),
-    ...(role === 'member' ? UPGRADE_THEMES : [[lateMessages, 1] as const]),
-  ];
-  // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
-  random.weighted(input.settings?.['compacts'] === 1 ? themes : [...themes, [slowCluster, 2]])(plan);
+  addTheme(plan, input.settings);
   addWorkload(plan);
   addVisitors(plan);
   plan.inject(plan.end, { kind: 'heal', target: 'all' });

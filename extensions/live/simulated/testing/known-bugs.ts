@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { readMutants } from '../../../../runner/backend/mutant-catalogue.ts';
+import type { Mutant } from '../../../../runner/backend/mutant-catalogue.ts';
 
 /** The file of each system, by the folder of its known bugs. */
 const SYSTEMS = {
@@ -9,9 +10,12 @@ const SYSTEMS = {
   'operated-member': 'operated-members.ts',
 };
 
+/** A known bug that needs a rare theme names it, with the other settings that it needs. */
+type AimedBug = Mutant & { readonly settings?: Readonly<Record<string, string | number>> };
+
 /** The known bugs of all systems, each with the path of its system. */
 export const KNOWN_BUGS = Object.entries(SYSTEMS).flatMap(([folder, system]) =>
-  readMutants(join(import.meta.dirname, 'bugs', folder)).map((bug) => ({
+  readMutants(join(import.meta.dirname, 'bugs', folder)).map((bug: AimedBug) => ({
     ...bug,
     system: join(import.meta.dirname, system),
   })),

@@ -14,6 +14,13 @@ export const FORMED = 15 * SECOND;
 /** The time within which a majority must serve again. With the steady writes after it, it ends before the faults do. */
 export const FAILOVER_SECONDS = 30;
 
+/** The properties of a deployment that decide which themes fit it. */
+export interface Traits {
+  readonly isMember: boolean;
+  readonly streams: boolean;
+  readonly compacts: boolean;
+}
+
 /** A run's plan while it is generated. */
 export class Plan {
   readonly faults: TimedFault[] = [];

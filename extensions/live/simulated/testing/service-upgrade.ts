@@ -8,7 +8,7 @@ const STEP = 7 * SECOND;
 const WRITES = 20;
 
 /** A rolling deployment of a service whose new version writes commands that the old one refuses. */
-function rollingUpgrade(plan: Plan): void {
+export function rollingUpgrade(plan: Plan): void {
   const { random } = plan;
   const order = random.shuffle(plan.hosts);
   for (const [position, host] of order.entries()) {
@@ -32,7 +32,7 @@ function rollingUpgrade(plan: Plan): void {
 }
 
 /** All members are killed and upgraded right after a command of the new version has failed. */
-function abruptUpgrade(plan: Plan): void {
+export function abruptUpgrade(plan: Plan): void {
   const at = plan.time(FORMED + 5 * SECOND, FORMED + 10 * SECOND);
   for (let left = plan.random.int(0, WRITES); left > 0; left -= 1)
     plan.call(plan.time(at - SECOND, at + SECOND), CLIENT, 'write', plan.host());
@@ -41,7 +41,7 @@ function abruptUpgrade(plan: Plan): void {
 }
 
 /** One member is upgraded without a higher `machineVersion`, and is asked to lead. Then the deployment is corrected. */
-function undeclaredUpgrade(plan: Plan): void {
+export function undeclaredUpgrade(plan: Plan): void {
   const [first = '', leader = ''] = plan.random.shuffle(plan.hosts);
   plan.call(FORMED, first, 'upgradeService', false);
   plan.call(FORMED + 4 * SECOND, CLIENT, 'transferTo', leader);
@@ -61,7 +61,7 @@ function undeclaredUpgrade(plan: Plan): void {
 }
 
 /** The only upgraded member, which has no `machineVersion`, goes down right after it has acknowledged a new command. */
-function lostUpgrade(plan: Plan): void {
+export function lostUpgrade(plan: Plan): void {
   const first = plan.host();
   plan.call(FORMED, first, 'upgradeService', false);
   plan.call(FORMED + 5 * SECOND, CLIENT, 'transferTo', first);
@@ -72,7 +72,7 @@ function lostUpgrade(plan: Plan): void {
 }
 
 /** The leader runs commands that reach nobody else. After its return, it is asked to lead again. */
-function isolatedLeader(plan: Plan): void {
+export function isolatedLeader(plan: Plan): void {
   const leader = plan.host();
   const at = FORMED + 3 * SECOND;
   plan.call(FORMED, CLIENT, 'transferTo', leader);
@@ -83,12 +83,3 @@ function isolatedLeader(plan: Plan): void {
     plan.call(plan.time(at, at + 500 * MILLISECOND), CLIENT, 'write', leader);
   plan.call(plan.end - 2 * SECOND, CLIENT, 'transferTo', leader);
 }
-
-/** The themes in which the service changes or a leader's commands are lost, with their weights. */
-export const UPGRADE_THEMES = [
-  [rollingUpgrade, 2],
-  [abruptUpgrade, 1],
-  [undeclaredUpgrade, 1],
-  [lostUpgrade, 1],
-  [isolatedLeader, 1],
-] as const;
