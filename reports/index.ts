@@ -93,7 +93,7 @@ export type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from './run/
 export { explanationDocument } from './json/explanation-document.ts';
 export { explanationReport, waitsOfPage } from './terminal/explanation-report.ts';
 export { failureReport, failureTables } from './terminal/failure-report.ts';
-export { failureSummary } from './terminal/failure-summary.ts';
+export { failureHead, failureSummary, unshrunkSummary } from './terminal/failure-summary.ts';
 export { listReport } from './terminal/list-report.ts';
 export type { Paint } from './terminal/paint.ts';
 export { colourPaint, paintFor, plainPaint } from './terminal/paint.ts';

@@ -18,22 +18,38 @@ const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
  */
 export function failureSummary(
   report: RunReport,
-  { chain }: FailureContext,
+  { chain }: Pick<FailureContext, 'chain'>,
   paint: Paint,
   linesAbove = 0,
 ): string[] {
-  const { result, files, rerun, seed } = report;
-  const { violation, waitingFor } = result;
-  if (violation === null) throw new Error('a summary of a failure needs a violation');
+  const violation = violationOf(report);
+  const { waitingFor } = report.result;
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
-  const head = [
+  const [head, foot] = [failureHead(report, paint), failureFoot(report, paint)];
+  return firstScreen({ linesAbove, head, violation, sentence, waitingFor, chain, foot }, paint);
+}
+
+/** Formats the causal chain of a run that could not be shrunk, below a summary that had none. */
+export function unshrunkSummary(report: RunReport, { chain }: FailureContext, paint: Paint): string[] {
+  const [head, foot] = [[paint.bold('Not shrunk')], failureFoot(report, paint)];
+  return firstScreen({ head, violation: violationOf(report), isRepeated: true, chain, foot }, paint);
+}
+
+/** Formats the first lines of {@link failureSummary}, which need only the verdict. */
+export function failureHead(report: RunReport, paint: Paint): string[] {
+  const violation = violationOf(report);
+  return [
     ...formatHeading(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
-      `${scenarioTitle(report)}, seed ${seedText(seed)}`,
+      `${scenarioTitle(report)}, seed ${seedText(report.seed)}`,
     ),
     ...failedHeadline(violation, report, paint),
   ];
-  const foot = summaryFacts(
+}
+
+function failureFoot(report: RunReport, paint: Paint): string[] {
+  const { files, rerun } = report;
+  return summaryFacts(
     [
       ['shrunk', report.alreadyShrunk === true ? [ALREADY_SHRUNK] : []],
       ['report', optionalLine(files.report)],
@@ -44,7 +60,11 @@ export function failureSummary(
     ],
     paint.dim,
   );
-  return firstScreen({ linesAbove, head, violation, sentence, waitingFor, chain, foot }, paint);
+}
+
+function violationOf({ result: { violation } }: RunReport): Violation {
+  if (violation === null) throw new Error('a summary of a failure needs a violation');
+  return violation;
 }
 
 /** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */

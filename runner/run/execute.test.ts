@@ -25,7 +25,7 @@ describe('a run that violates a property', () => {
   });
 
   it('is repeated with a trace, is reported, and gives exit code 1', async () => {
-    expect(await run('--seed', '17')).toBe(1);
+    expect(await run('--seed', '17', '--no-shrink')).toBe(1);
     expect(bench.runs).toEqual([
       { seed: 17, traced: false },
       { seed: 17, traced: true },
@@ -43,6 +43,21 @@ describe('a run that violates a property', () => {
     // The report file also has the causal chain, which the summary shows here.
     for (const line of tables.split('\n')) expect(report).toContain(line);
     for (const line of summary.split('\n').slice(6, -4)) expect(report).toContain(line);
+  });
+
+  it.each([
+    [[], /^VIOLATED {2}one-leader-per-term {2}chaos, seed 17\n$/],
+    [['--no-shrink'], /^VIOLATED {2}one-leader-per-term {2}chaos, seed 17\n$/],
+    [['--quiet'], /^violated {2}chaos, seed 17 .*\n$/],
+    [['--json'], /^$/],
+  ])('with %j, has its verdict printed before it is repeated', async (options, expected) => {
+    const printed: string[] = [];
+    bench.outcome = (seed) => {
+      printed.push(sandbox.stdout);
+      return resultOf(seed, true);
+    };
+    await run('--seed', '17', ...options);
+    expect(printed[1]).toMatch(expected);
   });
 
   it('ends report.txt with the build, as --version --verbose names it', async () => {
@@ -111,7 +126,7 @@ describe('a run that violates a property', () => {
   });
 
   it('is repeated only once for its report if the trace was requested anyway', async () => {
-    expect(await run('--seed', '17', '--trace')).toBe(1);
+    expect(await run('--seed', '17', '--trace', '--no-shrink')).toBe(1);
     expect(bench.runs).toEqual([
       { seed: 17, traced: true },
       { seed: 17, traced: true },

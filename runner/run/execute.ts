@@ -43,8 +43,7 @@ import { endsWorse } from './without-faults.ts';
 import { TraceOutput } from '../files/trace-output.ts';
 import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
-const BRIEF_NOTE =
-  'This report is brief. Run the seed alone for the whole causal chain and its source lines.';
+const BRIEF_NOTE = 'This report is brief. Replay its trace for a fuller causal chain, with source lines.';
 
 /** A finished run, with its report. */
 export interface ExecutedRun {
@@ -105,6 +104,8 @@ export interface Execution {
   readonly watched: boolean;
   /** Yields to the event loop during the run, so that Ctrl-C is noticed. */
   readonly yieldNow: YieldNow;
+  /** Called as soon as a violation is known, before the run is repeated for its files. */
+  violated?(report: RunReport): void;
   /** Whether a trace and a report should be written for a violation. */
   wantsFiles(violation: Violation): boolean;
 }
@@ -135,16 +136,26 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
     const waits = result.violation === null ? outcome.waits : undefined;
     return { prepared, report: { ...report, files }, observations, reached, waits, context: null };
   }
+  execution.violated?.(report);
+  const run = { prepared, report, observations, reached, context: null };
+  return withFailureFiles(run, execution, execution.page === true ? null : traced);
+}
+
+/**
+ * Explains a failed run, and writes its files, in place of any that it has. Returns the run unchanged if Ctrl-C comes first.
+ *
+ * @throws {CommandError} as {@link execute} does
+ */
+export async function withFailureFiles(
+  run: ExecutedRun,
+  execution: Execution,
+  traced: TracedRun | null = null,
+): Promise<ExecutedRun> {
   try {
-    return {
-      prepared,
-      ...(await writeFailureFiles(report, prepared, execution, execution.page === true ? null : traced)),
-      observations,
-      reached,
-    };
+    return { ...run, ...(await writeFailureFiles(run.report, run.prepared, execution, traced)) };
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind !== 'interrupted') throw error;
-    return { prepared, report, observations, reached, context: null };
+    return run;
   }
 }
 

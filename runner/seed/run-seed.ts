@@ -23,7 +23,7 @@ import type { Host } from '../host/host.ts';
 import { listenForInterrupt } from '../host/interrupt.ts';
 import { metered } from '../host/progress.ts';
 import { keepFixed } from '../keep/keep-scenario.ts';
-import { execute, rerunCommand } from '../run/execute.ts';
+import { execute, rerunCommand, withFailureFiles } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
@@ -45,10 +45,12 @@ export interface SeedResult extends Pick<ExecutedRun, 'report' | 'context'> {
 export interface SeedListener {
   /** Called when the scenario is open and the seed is chosen. */
   started?(scenario: string, seed: Seed): void;
-  /** Called as soon as there is a verdict. */
+  /** Called as soon as the requested run has violated a property, before it is repeated for its files. */
+  violated?(report: RunReport): void;
+  /** Called when the run has a verdict and its files. */
   executed?(result: SeedResult): void;
   /** Called with the report of a failed run before it is shrunk, which can take a minute. */
-  shrinking?(result: SeedResult): void;
+  shrinking?(result: SeedResult, isBrief: boolean): void;
 }
 
 /** A request with its open scenario, its seed, and what the stages of {@link runSeed} share. */
@@ -68,6 +70,7 @@ type FoundRun = Awaited<ReturnType<typeof recheckedRun>>;
 
 /**
  * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports, and shrinks the run.
+ * Explaining a long run costs more than shrinking it, so its reports are brief if a shrunk run is shown in its place.
  *
  * @throws {CommandError} if there is no verdict, the files cannot be written, or Ctrl-C prevents the report
  */
@@ -92,8 +95,7 @@ export async function runSeed(
   const run = { request, scenario, seed, rerun, host, listener, interrupt: listenForInterrupt(host) };
   try {
     const found = await executed(run);
-    const { context } = found;
-    const report = await finishedReport(found, run);
+    const { report, context } = await finishedRun(found, run);
     if (context !== null)
       addStepSummary(failureMessage(report, context, plainPaint), host, inputsOfRun(request));
     return { report, context, ...coverageOf(found, points, run) };
@@ -102,9 +104,13 @@ export async function runSeed(
   }
 }
 
-/** Makes the run. The failure of a shrunk scenario may now need other timings, so if it passes, nearby runs follow. */
-async function executed(run: SeedRun): Promise<FoundRun> {
-  const { request, scenario, seed, rerun, host, interrupt, listener } = run;
+/** Whether the run's own failure is shrunk before it is explained. `--report` and `--verbose` ask for its details. */
+function shrinksFirst({ request, scenario }: SeedRun): boolean {
+  return isToBeShrunk(request, scenario) && request.page !== true && request.detail !== 'all-waits';
+}
+
+/** Returns the settings for executing the run, and the bar that shows its progress. */
+function executionOf({ request, scenario, seed, rerun, host, interrupt }: SeedRun) {
   const meter = host.progress.run(`${scenario.name}, seed ${seed}`);
   const execution: Execution = {
     host,
@@ -120,7 +126,22 @@ async function executed(run: SeedRun): Promise<FoundRun> {
     rerun,
     ...(request.rerunCommand !== undefined && { command: request.rerunCommand }),
   };
-  const found = await execute(() => scenario.prepare(seed), execution)
+  return { execution, meter };
+}
+
+/** Makes the run. The failure of a shrunk scenario may now need other timings, so if it passes, nearby runs follow. */
+async function executed(run: SeedRun): Promise<FoundRun> {
+  const { request, scenario, seed, rerun, host, listener } = run;
+  const { execution, meter } = executionOf(run);
+  const violated = (report: RunReport): void => {
+    meter.end();
+    listener.violated?.(report);
+  };
+  const found = await execute(() => scenario.prepare(seed), {
+    ...execution,
+    ...(shrinksFirst(run) && { isBrief: true }),
+    violated,
+  })
     .then((own) => recheckedRun(own, scenario, request, execution))
     .finally(() => meter.end());
   listener.executed?.(found);
@@ -133,7 +154,7 @@ async function executed(run: SeedRun): Promise<FoundRun> {
 }
 
 /** Completes a run's report with the waits of its clients, and with its shrunk run, which `--keep` stores. */
-async function finishedReport(found: FoundRun, run: SeedRun): Promise<RunReport> {
+async function finishedRun(found: FoundRun, run: SeedRun): Promise<SeedResult> {
   const { request, scenario, host, interrupt, listener } = run;
   const { context, prepared, nearby } = found;
   const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
@@ -141,10 +162,14 @@ async function finishedReport(found: FoundRun, run: SeedRun): Promise<RunReport>
   // A file that fails only in a nearby run is shrunk again, so that there is one to replace it.
   const shrinksAgain = request.shrinksAgain === true || nearby !== undefined;
   if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario))
-    return unshrunkReport(report, run);
-  listener.shrinking?.({ report, context });
+    return { report: unshrunkReport(report, run), context };
+  const isBrief = shrinksFirst(run) && nearby === undefined;
+  listener.shrinking?.({ report, context }, isBrief);
   const shrunk = await shrinkFailure({ prepared, violation }, nearby ?? scenario, request, host, interrupt);
-  return shrunk === null ? report : { ...report, shrunk };
+  if (shrunk !== null) return { report: { ...report, shrunk }, context };
+  if (!isBrief) return { report, context };
+  const { execution, meter } = executionOf(run);
+  return withFailureFiles({ ...found, report }, execution).finally(() => meter.end());
 }
 
 /** Completes the report of a run that is not shrunk. If it passes, `--keep` stores the given shrunk scenario. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shrinkBudget, workShare } from './shrink-budget.ts';
+import { shrinkBudget, watchForStall, workShare } from './shrink-budget.ts';
 import { whyNotShrunk } from './shrink-result.ts';
 
 it.each([
@@ -12,6 +12,21 @@ it.each([
   expect(budget.ms).toEqual(ms);
   expect(workShare(budget, { runs: 100, events: 180_000 })).toEqual(share);
 });
+
+it.each([
+  ['nothing is removed', { faults: 5, requests: 9 }, { faults: 5, requests: 9 }, true],
+  ['only requests are added', { faults: 1, requests: 9 }, { faults: 1, requests: 10 }, true],
+  ['a fault is removed', { faults: 5, requests: 9 }, { faults: 4, requests: 20 }, false],
+  ['a request is removed', { faults: 0, requests: 9 }, { faults: 0, requests: 8 }, false],
+  ['many faults are left', { faults: 6, requests: 9 }, { faults: 6, requests: 9 }, false],
+])(
+  'decides after a million events in which %s whether a search has stalled',
+  (_, before, after, expected) => {
+    const isStalled = watchForStall(shrinkBudget({ system: { kind: 'built-in' } }, null));
+    isStalled(before, { runs: 1, events: 500_000 });
+    expect(isStalled(after, { runs: 1, events: 1_500_000 })).toBe(expected);
+  },
+);
 
 it.each([
   ['not-reproduced', 'nothing-left', 'does not fail in the same way'],

@@ -105,6 +105,38 @@ describe('a run that fails', () => {
     expect(await shrunkWith(1, '--shrink-for', '1m')).toEqual(['nothing-left', 100]);
   });
 
+  it('stops shrinking when it has long removed nothing, and the printed option continues', async () => {
+    bench.removes = 4;
+    await run('--seed', '7');
+    const [, runs, advice = ''] =
+      /in (\d+) runs.*work limit reached,\s+(--shrink-for 5m)/s.exec(sandbox.stdout) ?? [];
+    expect(runs).toBe('14');
+    await run('--seed', '7', '--json', ...advice.split(' '));
+    expect(runDocumentSchema.parse(document()).shrunk).toMatchObject({ ending: 'nothing-left', runs: 20 });
+  });
+
+  it.each([
+    { shrinks: 20, options: [], isBrief: true },
+    { shrinks: 0, options: [], isBrief: false },
+    { shrinks: 20, options: ['--no-shrink'], isBrief: false },
+    { shrinks: 20, options: ['--verbose'], isBrief: false },
+    { shrinks: 20, options: ['--report'], isBrief: false },
+  ])(
+    'is explained itself only without a shrunk run, or on request: %j',
+    async ({ shrinks, options, isBrief }) => {
+      bench.shrinks = shrinks;
+
+      await run('--seed', '7', ...options);
+
+      const report = readFileSync(join(sandbox.directory, 'reports/out/chaos-7/report.txt'), 'utf8');
+      const [original = ''] = sandbox.stdout.split('Shrunk to');
+      expect(report.includes('This report is brief')).toBe(isBrief);
+      expect(original.includes('receives vote-response')).toBe(!isBrief);
+      expect(sandbox.stdout.match(/^VIOLATED/gm)).toHaveLength(1);
+      expect(readdirSync(join(sandbox.directory, 'reports/out'))).toEqual(['chaos-7']);
+    },
+  );
+
   it('says why it is not shrunk or kept', async () => {
     sandbox.tickMs = 100;
     await run('--seed', '7', '--shrink-for', '1ms', '--keep');

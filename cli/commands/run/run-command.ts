@@ -12,7 +12,7 @@ import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
 import type { Printer } from '../../output/printer.ts';
 import { showCoverage } from '../../output/show-coverage.ts';
 import type { Action } from '../../subcommand.ts';
-import { showKept, showRun, showShrunk } from './show-run.ts';
+import { showKept, showRun, showShrunk, showUnshrunk, showVerdict } from './show-run.ts';
 
 /** Runs one seed, prints its report, and returns the exit code. */
 export async function executeRun(
@@ -21,23 +21,32 @@ export async function executeRun(
   host: CommandHost,
   backend: Pick<SimulationBackend, 'open'>,
 ): Promise<ExitCode> {
-  let isShown = false as boolean;
+  let linesShown = 0;
+  let shown = 'nothing' as 'nothing' | 'without-steps' | 'whole';
   showNextRun(true);
   const result = await runSeed({ ...request, detail: detailOf(request) }, host, backend, {
     started: (scenario, seed) => show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed))),
     executed: ({ report, context }) => show.suiteSoFar(() => runSuite(report, context)),
-    shrinking(original) {
-      show.suite(() => runSuite(original.report, original.context));
-      // A person sees the verdict at once. A program waits for the whole JSON document.
+    violated(report) {
+      linesShown = showVerdict(report, show);
+    },
+    shrinking({ report, context }, isBrief) {
+      show.suite(() => runSuite(report, context));
+      // A program waits for the whole JSON document.
       if (show.json) return;
-      showRun(original, show);
-      isShown = true;
+      showRun(
+        { report, context: context && isBrief ? { ...context, chain: [] } : context },
+        show,
+        linesShown,
+      );
+      shown = isBrief ? 'without-steps' : 'whole';
     },
   });
   const { report, context } = result;
   show.suite(() => runSuite(report, context, show.requiresComplete));
-  if (!isShown) showRun(result, show);
+  if (shown === 'nothing') showRun(result, show, linesShown);
   else if (report.shrunk !== undefined) showShrunk(report.shrunk, show, host);
+  else if (shown === 'without-steps') showUnshrunk(result, show);
   showKept(report.shrunk?.kept ?? report.kept, show);
   showCoverage(result.coverage, show);
   const code = exitCodeOfVerdict(runVerdict(report), show.requiresComplete);

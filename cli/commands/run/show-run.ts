@@ -1,5 +1,6 @@
 import {
   explanationReport,
+  failureHead,
   failureSummary,
   failureTables,
   keptTestLines,
@@ -10,6 +11,7 @@ import {
   shrunkLine,
   shrunkSummary,
   shrunkTables,
+  unshrunkSummary,
   verdictLine,
 } from '../../../reports/index.ts';
 import type { KeptTest, Paint, RunReport, ShrunkReport } from '../../../reports/index.ts';
@@ -17,15 +19,26 @@ import type { SeedResult } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
 import type { Printer } from '../../output/printer.ts';
 
-/** Prints a run as JSON, as one line or as a summary, according to the options. */
-export function showRun({ report, context, coverage }: SeedResult, show: Printer): void {
+/**
+ * Prints the first lines of a failure's summary, as soon as there is a verdict, and returns their number. It prints
+ * nothing where something else comes first: a JSON document is printed whole, and `--verbose` begins with tables.
+ */
+export function showVerdict(report: RunReport, show: Printer): number {
+  if (show.json || show.verbose) return 0;
+  const lines = show.quiet ? [verdictLine(report, show.paint)] : failureHead(report, show.paint);
+  show.lines(lines);
+  return lines.length;
+}
+
+/** Prints a run as JSON, as one line or as a summary, without the `linesShown` that {@link showVerdict} has printed. */
+export function showRun({ report, context, coverage }: SeedResult, show: Printer, linesShown = 0): void {
   if (show.json)
     show.document({ ...runDocument(report, show.requiresComplete), ...(coverage && { coverage }) });
-  else if (show.quiet) show.lines(quietLines(report, show.paint));
+  else if (show.quiet) show.lines(quietLines(report, show.paint).slice(linesShown));
   else if (context === null) show.result(runSummary(report, show.paint), () => runTables(report, show.paint));
   else {
     const { paint } = show;
-    show.result(failureSummary(report, context, paint, show.linesAbove), () =>
+    show.result(failureSummary(report, context, paint, show.linesAbove).slice(linesShown), () =>
       failureTables(report, context, paint),
     );
   }
@@ -50,6 +63,11 @@ export function showShrunk(shrunk: ShrunkReport, show: Printer, { mutant }: Comm
     show.lines(['']);
     show.result(shrunkSummary(shrunk, mutant ?? undefined, paint), () => shrunkTables(shrunk, paint));
   }
+}
+
+/** Shows the steps of the original run, which were left out in the hope of a shrunk one. */
+export function showUnshrunk({ report, context }: SeedResult, show: Printer): void {
+  if (context !== null && !show.quiet) show.lines(['', ...unshrunkSummary(report, context, show.paint)]);
 }
 
 /** Shows the regression test that `--keep` has written, if any. A JSON document already contains it. */
