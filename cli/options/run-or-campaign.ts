@@ -93,8 +93,7 @@ export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & Jun
   return {
     scenario: scenarioOf(raw),
     ...(raw.scenario === DEFAULT_SYSTEM.catalogue.standard &&
-      raw.properties !== undefined &&
-      raw.mutant === undefined && { keepsScenario: true }),
+      (raw.properties ?? raw.mutant) !== undefined && { keepsScenario: true }),
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
     durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
     config: raw.config?.map((path) => pathValue('--config', path)) ?? null,

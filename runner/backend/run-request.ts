@@ -9,7 +9,7 @@ import type { KeyValue } from './key-value.ts';
 export interface RunOptions {
   /** Name of a scenario, path of its file, or path of a module that defines a system. */
   readonly scenario: string;
-  /** Set if the user has named the default scenario beside `properties`, so that those do not replace it with another. */
+  /** Set if the user has named the default scenario beside `properties` or `mutant`, which then do not replace it. */
   readonly keepsScenario?: true;
   /** The cluster size that overrides the scenario's, or null. */
   readonly nodes: number | null;

@@ -6,6 +6,7 @@ import type { RunDocument } from '../../reports/index.ts';
 import { MINUTE, SECOND } from '../../sim/index.ts';
 import { createBackend } from '../create-backend.ts';
 import type { ScenarioChanges } from '../backend/simulation-backend.ts';
+import { sharedOptionsOf } from '../../cli/options/run-or-campaign.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 let sandbox: Sandbox;
@@ -93,6 +94,12 @@ describe('the default scenario', () => {
     sandbox.mutant = 'guard-one-microsecond-long';
     expect(open('chaos').notes?.[1]).toContain('the-last-microsecond');
     expect(planOf('chaos', { properties: ['evicts'] })).toEqual(planOf('swarm'));
+  });
+
+  it('stays if it is named beside a known bug of another scenario', () => {
+    sandbox.mutant = 'join-reservation-leaks';
+    const { keepsScenario } = sharedOptionsOf({ scenario: 'chaos', mutant: sandbox.mutant });
+    expect(planOf('chaos', { keepsScenario })).toEqual(planOf(DEFAULT_FILE));
   });
 
   it("requires only the properties that the user names, with a user's configuration", () => {

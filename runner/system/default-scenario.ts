@@ -15,8 +15,8 @@ export interface ChosenScenario {
 
 /**
  * Chooses the scenario that runs under the default's name. With a known bug, that is the scenario that finds
- * the bug. With options that the default does not support, it is a fallback that accepts any. The name stays,
- * because scripts find the output by it.
+ * the bug, unless the user has named the default. With options that the default does not support, it is a
+ * fallback that accepts any. The name stays, because scripts find the output by it.
  *
  * @param root the directory to which the scenario paths of known bugs are relative
  */
@@ -36,7 +36,7 @@ export function defaultScenario(
     substitute: other.name,
     notes: [`note: ${reason}.`, `      The scenario ${other.name} runs instead, under the name ${name}.`],
   });
-  if (mutant !== undefined && mutant.scenario !== name) {
+  if (mutant !== undefined && mutant.scenario !== name && given.keepsScenario !== true) {
     const own = read(mutant.scenario);
     return form.complaintAbout(own, choices) === null
       ? instead(own, `${mutant.id} is a known bug of another scenario than the default`)
