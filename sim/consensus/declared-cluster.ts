@@ -49,6 +49,8 @@ interface Surroundings extends Senders {
 export class DeclaredCluster {
   /** The symbols that plans can use in place of a member's name. */
   readonly symbols: readonly NodeRef[] = SYMBOLS;
+  /** The states for which plans can wait. */
+  readonly states: NonNullable<System<ProcessTypes>['states']>;
   private readonly families: readonly PropertyFamily<ProcessTypes>[];
   private readonly reader: MemberReader;
   private readonly traits: MemberTraits;
@@ -80,6 +82,7 @@ export class DeclaredCluster {
     this.members = nodes.filter(isMember).map(({ name }) => name);
     this.writes = writeSourceOf(declared, this.members, surroundings);
     const { clusterOf } = this;
+    this.states = statesOf(reader, clusterOf);
     this.families = [
       singleLeader(reader),
       ...(declared.applied === undefined ? [] : [equalEntries(reader, nodes)]),
@@ -143,7 +146,7 @@ export class DeclaredCluster {
       ...system,
       symbols: this.symbols,
       roles: [LEADER],
-      states: statesOf(reader, clusterOf),
+      states: this.states,
       roleChange: (node, before, after) =>
         reader.members.includes(node)
           ? roleChangeOf(reader.ofAnyState(before), reader.ofAnyState(after))

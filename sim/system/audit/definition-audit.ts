@@ -11,6 +11,7 @@ import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import { DEFAULT_RECOVERY } from '../definition/normal-definition.ts';
 import type { SystemTemplate } from '../definition/system-definition.ts';
 import type { AuditedRun, WithAudit } from './audited-run.ts';
+import { awaitedKindAudit } from './awaited-kind-audit.ts';
 import { effectAudit } from './effect-audit.ts';
 import { faultAudit } from './fault-audit.ts';
 import { consensusAudit, propertyAudit } from './property-audit.ts';
@@ -47,7 +48,7 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   recovery: recoveryAudit,
   generate: IN_EVERY_RUN,
   simplify: ONLY_IN_COMMANDS,
-  messageKinds: { noneBecause: 'The properties whose monitors need these kinds are required.' },
+  messageKinds: awaitedKindAudit,
   words: ONLY_IN_REPORTS,
   settings: IN_EVERY_RUN,
   isServed: serviceAudit,

@@ -214,7 +214,7 @@ function checkNode(path: string, ref: NodeRef, known: KnownNames): void {
 }
 
 function unknownNameMessage(what: string, found: string, known: readonly string[]): string {
-  return `there is no ${what} "${found}"; available: ${known.join(', ')}`;
+  return `there is no ${what} "${found}"; available: ${known.filter(Boolean).join(', ')}`;
 }
 
 function checkRange(path: string, value: MicrosRange): void {
