@@ -1,6 +1,7 @@
 import type * as fc from 'fast-check';
 import type { Seed } from '../../reports/index.ts';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
+import { faultsForOrder } from '../../sim/runs/input/stated-network.ts';
 import { SECOND, withoutFaultSteps, SpecError, kindOfFailure, withCause } from '../../sim/index.ts';
 import type {
   DefinedSystem,
@@ -153,12 +154,13 @@ function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): System
   return {
     ...(plan === undefined ? input : withoutFaultSteps(input)),
     profile: { ...input.profile, ...structuredClone(profile) },
-    ...(plan && {
-      plan: {
-        faults: sortByTime([...input.plan.faults.filter(isOperation), ...faults]),
-        requests: sortByTime([...input.plan.requests, ...requests]),
-      },
-    }),
+    plan:
+      plan === undefined
+        ? { ...input.plan, faults: faultsForOrder(input, profile?.network?.order) }
+        : {
+            faults: sortByTime([...input.plan.faults.filter(isOperation), ...faults]),
+            requests: sortByTime([...input.plan.requests, ...requests]),
+          },
   };
 }
 

@@ -17,9 +17,11 @@ export function generatedInput(
   quick: boolean,
 ): SystemInput {
   const generate = (): SystemInput => callUserCode(loaded, () => loaded.system.generate(seed, chaos));
-  if (quick) return generate();
+  // The first call may run the processes to learn their timers. Their impure calls are not the generator's.
+  const input = generate();
+  if (quick) return input;
   const calls: ImpureCall[] = [];
-  const input = withImpureCalls(generate, (call) => calls.push(call));
+  withImpureCalls(generate, (call) => calls.push(call));
   const [first] = calls;
   if (first === undefined) return input;
   const [place] = loaded.stackOf(first.at);

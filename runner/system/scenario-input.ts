@@ -12,6 +12,7 @@ import {
   streams,
 } from '../../sim/index.ts';
 import type { DefinedSystem, Objectives, ProgramTiming, SystemInput, TimedRequest } from '../../sim/index.ts';
+import { faultsForOrder } from '../../sim/runs/input/stated-network.ts';
 import type { TimedOperation } from './operation-schema.ts';
 import { ALL, UNNAMED_MODEL, generates, statedIn, withoutSettings } from './system-scenario.ts';
 import type { GENERATED, SystemScenario } from './system-scenario.ts';
@@ -100,7 +101,7 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
     plan: {
       faults: mergeByTime(
         faults,
-        from('faults', ({ plan }) => plan.faults),
+        from('faults', (input) => faultsForOrder(input, generatesAll ? network.order : undefined)),
       ),
       requests: mergeByTime(
         mergeByTime<TimedRequest>(requests, scenario.operations ?? null),

@@ -11,6 +11,7 @@ import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
 import type { Calibration, ProgramProfile } from '../runs/input/calibration.ts';
 import {
   drawnFaults,
+  excludesFault,
   hasPattern,
   isList,
   namesFault,
@@ -19,7 +20,7 @@ import {
   trialKinds,
 } from '../runs/input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../runs/input/settings.ts';
-import type { DeclaredSettings, Settings, StatedSettings } from '../runs/input/settings.ts';
+import type { DeclaredSettings, SettingValues, Settings, StatedSettings } from '../runs/input/settings.ts';
 import { withNetwork } from '../runs/input/stated-network.ts';
 import type { SystemInput } from '../runs/input/system-input.ts';
 import {
@@ -54,11 +55,15 @@ import { CustomInputs } from './definition/custom-inputs.ts';
 import type { CommonScenario, SystemWithForm } from './definition/scenario-form.ts';
 import { strictly } from './definition/strict-run.ts';
 import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
+import { systemWithForm } from './definition/system-with-form.ts';
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
 import { profileFor } from './generate/unprofiled-nodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
+import { observedTimers } from './generate/observed-timers.ts';
+import type { ObservedTimer } from '../runs/input/pacing-timers.ts';
+import { withRounds } from './generate/rounds.ts';
 import { faultsAmong, restrictToNodes } from './generate/present-nodes.ts';
 import { serviceFaultsOf, withStatesOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
@@ -69,6 +74,19 @@ import type { CheckedRequests, LiteralRequests } from './definition/checked-requ
 const MAX_RECOVERY = 60 * MINUTE;
 /** How far such a wait may then move the clocks ahead. */
 const MAX_CLOCK_JUMP = 24 * HOUR;
+
+/** What an input is drawn for. */
+interface Purpose {
+  /** Null skips `asService` and the stages of the startup. */
+  readonly calibration: Calibration | null;
+  /** Leaves out the defaults that would change the plans of stored scenario files. */
+  readonly isForFile: boolean;
+  /** Leaves out the rounds, for which the processes would have to run first. */
+  readonly isSample?: true;
+}
+
+/** The max number of combinations of settings whose timers are remembered. */
+const MAX_OBSERVED_SETTINGS = 1000;
 
 /** A scenario file keeps its plan when its service gets faster or slower, and when Lockstep gains default faults. */
 const FOR_FILE = { calibration: null, isForFile: true };
@@ -136,11 +154,24 @@ export function defineSystem(
     (length === DEFAULT_DURATION &&
       (definition.recovery === 'auto' || definition.recovery === DEFAULT_RECOVERY) &&
       objectives === undefined);
-  // Generates a seed's input in stages, each of which takes the result of the one before. A null
-  // `calibration` skips `asService` and the stages of the startup. `isForFile` leaves out the defaults that
-  // would change the plans of stored scenario files. `statedLength` replaces the system's `duration`.
+  const timersBySettings = new Map<string, readonly ObservedTimer[]>();
+  const timersForRounds = (values: SettingValues = {}): readonly ObservedTimer[] => {
+    const system = configured(values);
+    // The members of a declared cluster get faults that are aimed at their roles.
+    const isPlain = system.programs.length === 0 && system.cluster === null;
+    if (!isPlain || system.members.length < 2 || !hasPattern(definition.faults, 'rounds')) return [];
+    if (timersBySettings.size >= MAX_OBSERVED_SETTINGS) timersBySettings.clear();
+    return timersBySettings.getOrInsertComputed(JSON.stringify(values), () => {
+      const sample = own.applyGenerator(
+        draw({ ...FOR_FILE, isSample: true }, 'calibration', duration, values),
+      );
+      return observedTimers(systemFor(sample), sample);
+    });
+  };
+  // Generates a seed's input in stages, each of which takes the result of the one before. `statedLength`
+  // replaces the system's `duration`.
   const draw = (
-    { calibration, isForFile }: { readonly calibration: Calibration | null; readonly isForFile: boolean },
+    { calibration, isForFile, isSample }: Purpose,
     seed: number | string,
     statedLength?: Micros,
     stated: StatedSettings = {},
@@ -174,8 +205,19 @@ export function defineSystem(
     };
     const replicas = members.filter((name) => known.syncing.includes(name));
     const lag = laggingReplicaFaults(seed, { replicas, faults, chaos: length });
+    const has = (pattern: Pattern): boolean =>
+      (isForFile ? namesFault : hasPattern)(definition.faults, pattern);
     const independent = generateInput(seed, choices);
-    const drawn = lag === null ? independent : { ...independent, plan: { ...independent.plan, faults: lag } };
+    const drawn = withRounds(
+      lag === null ? independent : { ...independent, plan: { ...independent.plan, faults: lag } },
+      {
+        ...choices,
+        network,
+        // A custom generator may keep these faults, and replace the network.
+        mayRedeliver: definition.generate === undefined && !excludesFault(definition.faults, 'redeliver'),
+        timers: () => (isSample === true || !has('rounds') ? [] : timersForRounds(values)),
+      },
+    );
     const deployed = withDeployment(
       calibration === null ? drawn : asService(drawn, system, calibration),
       system,
@@ -187,8 +229,6 @@ export function defineSystem(
       isIntense: !isForFile && isIntenseSeed(seed),
     });
     const { servers, databases } = system;
-    const has = (pattern: Pattern): boolean =>
-      (isForFile ? namesFault : hasPattern)(definition.faults, pattern);
     const { promptKinds } = behavior;
     // Objectives and the acceptance phase of a cluster need their traffic.
     const mayBeSparse = !isForFile && objectives === undefined && system.cluster === null;
@@ -250,17 +290,16 @@ export function defineSystem(
       statesLoss: network.loss !== undefined,
     });
   };
-  const generate: DefinedSystem['generate'] = (seed, length, stated, isForFile = false) => {
-    const drawn = draw(
-      isForFile ? FOR_FILE : { calibration: currentCalibration, isForFile },
-      seed,
-      length,
-      stated,
+  const customized = (drawn: SystemInput): SystemInput =>
+    afterCustomGenerator(drawn, own.applyGenerator(drawn));
+  const generate: DefinedSystem['generate'] = (seed, length, stated, isForFile = false) =>
+    customized(
+      draw(isForFile ? FOR_FILE : { calibration: currentCalibration, isForFile }, seed, length, stated),
     );
-    return afterCustomGenerator(drawn, own.applyGenerator(drawn));
-  };
   const sampleRequests = PROBE_SEEDS.flatMap((seed) =>
-    generate(seed).plan.requests.map(({ body }) => body),
+    customized(draw({ calibration: null, isForFile: false, isSample: true }, seed)).plan.requests.map(
+      ({ body }) => body,
+    ),
   ).filter((body) => !isPlannedOperation(body));
   const ofRequests =
     sampleRequests.length > 0
@@ -381,6 +420,7 @@ export function defineSystem(
         input,
         scope,
         hasRequests: sampleRequests.length > 0,
+        timers: () => timersForRounds(input.settings),
         // An outage may already have lengthened the run.
         lengthensOutages: lengthensOutages(phase) || (phase > duration && lengthensOutages(duration)),
       });
@@ -422,54 +462,6 @@ function expectAcceptedProperties(
     [BUILT_IN, ...families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
   if (error !== null) throw new SpecError('accept', error);
-}
-
-/**
- * Defines a system whose parts are all derived from the run's input, which its form generates from a scenario
- * and a seed.
- */
-function systemWithForm(
-  parts: SystemWithForm<ProcessTypes, CommonScenario, SystemInput, unknown>,
-): DefinedSystem {
-  const { form, scenarios, knownBugs, clientTerms, accept } = parts;
-  const generate = (seed: number | string, chaos?: Micros): SystemInput =>
-    form.inputOf(form.plainest, seed, { nodes: null, durationMicros: chaos ?? null });
-  const everywhere = new Set(BUILT_IN.map(({ id }) => id));
-  return {
-    get nodes() {
-      return parts.nodes(generate(0)).nodes.map(({ name }) => name);
-    },
-    properties: form.propertiesOf(form.plainest).filter(({ id }) => !everywhere.has(id)),
-    form,
-    ...(clientTerms !== undefined && { clientTerms }),
-    ...(scenarios !== undefined && { scenarios }),
-    ...(knownBugs !== undefined && { knownBugs }),
-    generate,
-    ...(parts.variations !== undefined && { variations: (input) => parts.variations?.(input) ?? [] }),
-    simplify: () => [],
-    build(input, quick = false) {
-      const { seed, profile, plan, span } = input;
-      const system = parts.nodes(input);
-      const spec = {
-        seed,
-        system,
-        profile,
-        plan,
-        span,
-        families: parts.properties(input),
-        ...(accept && { accept }),
-      };
-      return quick ? spec : strictly(spec);
-    },
-    describe: (input) => ({
-      ...(parts.words !== undefined && { words: parts.words(input) }),
-      ...(parts.clients !== undefined && { clients: parts.clients(input) }),
-      ...(parts.nodeNoun !== undefined && { nodeNoun: parts.nodeNoun(input) }),
-    }),
-    ...(parts.findings !== undefined && {
-      observe: (input, whole) => parts.findings?.(input, whole) ?? { watches: [], findings: () => ({}) },
-    }),
-  };
 }
 
 function findingsObserver(

@@ -14,7 +14,8 @@ export type FaultOption = FaultKey | 'clientCrash' | 'startup';
  * A {@link FaultOption}, or a pattern of faults. `powerOutage` cuts the power of several machines with disks,
  * `restartAll` ends all instances of one program, and `pauseInCallback` pauses a Node program between two clock reads.
  * `longOutage` takes a dependency down for up to six minutes, and `overload` pauses a server under a burst of requests.
- * `backgroundTrials` aims faults at the gaps between the calls of timers and workers.
+ * `backgroundTrials` aims faults at the gaps between the calls of timers and workers. `rounds` divides the members of a
+ * system of state machines in a new way about once per timeout.
  */
 export type StatedFault = FaultOption | Pattern;
 
@@ -25,7 +26,8 @@ export type Pattern =
   | 'pauseInCallback'
   | 'longOutage'
   | 'overload'
-  | 'backgroundTrials';
+  | 'backgroundTrials'
+  | 'rounds';
 
 /** Each pattern is a default, unless the system excludes it or one of the kinds that it is made of. */
 const PARTS_OF_PATTERNS: Readonly<Record<Pattern, readonly FaultOption[]>> = {
@@ -37,6 +39,7 @@ const PARTS_OF_PATTERNS: Readonly<Record<Pattern, readonly FaultOption[]>> = {
   overload: ['pause'],
   // `trialKinds` leaves out the trials of excluded kinds.
   backgroundTrials: [],
+  rounds: ['partition', 'cut'],
 };
 
 const PATTERNS = entriesAsWritten(PARTS_OF_PATTERNS).map(([name]) => name as Pattern);
@@ -123,8 +126,13 @@ export function namesFault(stated: StatedFaults = {}, kind: StatedFault): boolea
 
 /** Whether generated runs may have a pattern of faults. */
 export function hasPattern(stated: StatedFaults = {}, pattern: Pattern): boolean {
-  const excludes = (kind: StatedFault): boolean => isList(stated) || stated.except?.includes(kind) === true;
+  const excludes = (kind: StatedFault): boolean => excludesFault(stated, kind);
   return namesFault(stated, pattern) || ![pattern, ...PARTS_OF_PATTERNS[pattern]].some(excludes);
+}
+
+/** Whether a system's option `faults` leaves a kind out, by its list or by `except`. */
+export function excludesFault(stated: StatedFaults = {}, kind: StatedFault): boolean {
+  return isList(stated) ? !stated.includes(kind) : stated.except?.includes(kind) === true;
 }
 
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */

@@ -1,5 +1,5 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
-import type { MicrosRange } from '../../primitives/plan/fault-plan.ts';
+import type { FaultPlan, MicrosRange } from '../../primitives/plan/fault-plan.ts';
 import { shareOf } from '../../checks/service/objectives.ts';
 import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import type { NetworkProfile, WorldProfile } from '../../world/spec/system.ts';
@@ -63,6 +63,18 @@ export function readNetwork(stated: unknown = {}): Partial<NetworkProfile> {
 /** Returns the profile with the stated fields of its network replaced. */
 export function withNetwork(profile: WorldProfile, stated: Partial<NetworkProfile>): WorldProfile {
   return { ...profile, network: { ...profile.network, ...stated } };
+}
+
+/**
+ * Returns the faults of a generated input for a run whose network has this order instead. If that makes the network keep
+ * the order of messages, old ones do not arrive again.
+ */
+export function faultsForOrder(
+  { profile, plan }: { readonly profile: WorldProfile; readonly plan: FaultPlan },
+  order: NetworkProfile['order'] | undefined,
+): FaultPlan['faults'] {
+  const becomesFifo = order === 'fifo' && profile.network.order !== 'fifo';
+  return plan.faults.filter(({ fault }) => !becomesFifo || fault.kind !== 'redeliver');
 }
 
 /** Returns a network without the field `lossEndsWithFaults`, for a caller that replaces its loss. */

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../primitives/clock/duration.ts';
-import { MILLISECOND, MINUTE } from '../../primitives/clock/micros.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../primitives/clock/micros.ts';
 import { withoutFaultSteps } from '../../consensus/acceptance/steps.ts';
 import { limitsService } from '../../consensus/plans/aimed-requests.ts';
 import { recoveryNeededBy } from '../../runs/input/workload.ts';
@@ -10,6 +10,7 @@ import { SLOW_RECOVERY } from '../../runs/results/finding.ts';
 import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import { DEFAULT_RECOVERY } from '../definition/normal-definition.ts';
 import type { SystemTemplate } from '../definition/system-definition.ts';
+import { durationNeededBy } from '../../runs/input/pacing-timers.ts';
 import type { AuditedRun, WithAudit } from './audited-run.ts';
 import { awaitedKindAudit } from './awaited-kind-audit.ts';
 import { effectAudit } from './effect-audit.ts';
@@ -110,10 +111,21 @@ function unitAudit({ definition, system, input }: AuditedRun): Audit {
 /** From this duration on, the faults and requests of state machines hardly overlap any more. */
 const SPARSE_DURATION = 5 * MINUTE;
 
-function durationAudit({ definition, system, input, scope }: AuditedRun): Audit {
+/** A run must be long enough for rounds at the pace of some timeout, and need not be much longer. */
+function durationAudit({ definition, system, input: { span }, scope, timers }: AuditedRun): Audit {
+  if (!scope.generatesFaults) return auditOf([]);
+  const [timeout] = timers()
+    .filter(({ isTimeout }) => isTimeout)
+    .toSorted((a, b) => durationNeededBy(a) - durationNeededBy(b));
+  const needed = timeout === undefined ? 0 : Math.ceil(durationNeededBy(timeout) / SECOND) * SECOND;
+  if (timeout !== undefined && durationNeededBy(timeout) > span.chaos) {
+    const times = `${formatDuration(timeout.delay[1])}, which is too long for ${formatDuration(span.chaos)} of faults`;
+    const remedy = `For several timeouts in a row, give the system duration: '${formatDuration(needed)}'.`;
+    return auditOf([warning(`the timer ${timeout.name}`, `takes up to ${times}`, remedy)]);
+  }
   const isPlain =
     system.programs.length === 0 && system.cluster === null && definition.generate === undefined;
-  if (!isPlain || !scope.generatesFaults || input.span.chaos < SPARSE_DURATION) return auditOf([]);
+  if (!isPlain || span.chaos < Math.max(SPARSE_DURATION, 2 * needed)) return auditOf([]);
   const reason = 'has no more faults and requests than one of a minute, so they overlap less often';
   return auditOf([warning('a longer run of state machines', reason, 'To test more, run more seeds.')]);
 }

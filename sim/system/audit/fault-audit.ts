@@ -9,6 +9,7 @@ import { doubt, warning } from '../../checks/property/obligations.ts';
 import type { ObligationResult } from '../../checks/property/obligations.ts';
 import { auditOf } from '../../runs/results/audit.ts';
 import type { Audit } from '../../runs/results/audit.ts';
+import { pacingTimers } from '../../runs/input/pacing-timers.ts';
 import type { AuditedRun } from './audited-run.ts';
 
 /** What a kind of fault needs. `isPossible` is false only if the definition alone shows that it cannot occur. */
@@ -19,6 +20,8 @@ interface Need {
 
 const hasPrograms = ({ system }: AuditedRun): boolean => system.programs.length > 0;
 const hasServers = ({ system }: AuditedRun): boolean => system.servers.length > 0;
+const hasPace = ({ timers, input }: AuditedRun): boolean =>
+  pacingTimers(timers(), input.span.chaos).length > 0;
 
 const A_NODE: Need = { what: 'a node that it can hit within the limits of atMost', isPossible: () => true };
 const TWO_NODES: Need = { what: 'two nodes', isPossible: ({ system }) => system.names.length > 1 };
@@ -82,6 +85,10 @@ const NEEDS: Readonly<Record<StatedFault, Need | null>> = {
   pauseInCallback: {
     what: 'a Node program that reads the clock twice in a callback',
     isPossible: hasPrograms,
+  },
+  rounds: {
+    what: 'two state machines without consensus, and a timer of at most a tenth of the duration',
+    isPossible: hasPace,
   },
   clientCrash: {
     what: "a node of the group 'client'",
@@ -194,6 +201,7 @@ class InjectedKinds {
         key === 'pause' && namesFault(definition.faults, 'overload') && input.plan.requests.some(isInBurst),
       ],
       ['backgroundTrials', key === 'holdResponse' || key === 'loseResponse'],
+      ['rounds', key === 'cut' && namesFault(definition.faults, 'rounds') && hasPace(this.run)],
       // Every fault ends, and every node that is down starts again, at the latest when the recovery begins.
       ['heal', key !== 'heal'],
       ['restart', STOPPING.includes(key)],
