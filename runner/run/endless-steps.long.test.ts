@@ -8,6 +8,7 @@ const LAUNCHER = join(import.meta.dirname, '../../cli/launch.mjs');
 
 /** Runs the command on two state machines, whose fourth step runs `statement`. The limit of a step is 0.5 s. */
 function command(statement: string, nodes: string, ...argv: string[]) {
+  const faults = nodes.includes('b: machine') ? "['rounds']" : '[]';
   const cwd = temporaryProject({
     'idle.mjs': 'setInterval(() => {}, 1000);',
     'system.mjs': `import { always, defineSystem, program } from 'lockstep';
@@ -19,7 +20,7 @@ function command(statement: string, nodes: string, ...argv: string[]) {
         start: (_self, _disk, _incarnation, _now, out) => timed(out, 0),
         step: ({ n }, _input, _now, out) => timed(out, n === 3 ? fourth(n, out) : n + 1),
       };
-      export default defineSystem({ nodes: { ${nodes} }, faults: [], duration: 1e7, properties: [always('true', () => true)] });`,
+      export default defineSystem({ nodes: { ${nodes} }, faults: ${faults}, duration: 1e7, properties: [always('true', () => true)] });`,
   });
   const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '0.5' };
   const options = { cwd, env, encoding: 'utf8', timeout: 100_000, killSignal: 'SIGKILL' } as const;
@@ -59,6 +60,13 @@ it(
     });
   },
 );
+
+it('it also fails a system whose timers are learnt for rounds', { timeout: 120_000 }, () => {
+  expect(command(LOOP, 'a: machine, b: machine', '--seed', '1', '--no-shrink')).toMatchObject({
+    status: 1,
+    document: { violation: { message: violation.message } },
+  });
+});
 
 it('it also fails a run that has programs', { timeout: 120_000 }, () => {
   expect(command(LOOP, "a: machine, b: program('./idle.mjs')", '--seed', '1', '--no-shrink')).toMatchObject({

@@ -61,7 +61,7 @@ import { withEpisodes } from './generate/generate-episodes.ts';
 import { profileFor } from './generate/unprofiled-nodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
-import { observedTimers } from './generate/observed-timers.ts';
+import { TimerObserver } from './generate/observed-timers.ts';
 import type { ObservedTimer } from '../runs/input/pacing-timers.ts';
 import { withRounds } from './generate/rounds.ts';
 import { faultsAmong, restrictToNodes } from './generate/present-nodes.ts';
@@ -84,9 +84,6 @@ interface Purpose {
   /** Leaves out the rounds, for which the processes would have to run first. */
   readonly isSample?: true;
 }
-
-/** The max number of combinations of settings whose timers are remembered. */
-const MAX_OBSERVED_SETTINGS = 1000;
 
 /** A scenario file keeps its plan when its service gets faster or slower, and when Lockstep gains default faults. */
 const FOR_FILE = { calibration: null, isForFile: true };
@@ -154,19 +151,16 @@ export function defineSystem(
     (length === DEFAULT_DURATION &&
       (definition.recovery === 'auto' || definition.recovery === DEFAULT_RECOVERY) &&
       objectives === undefined);
-  const timersBySettings = new Map<string, readonly ObservedTimer[]>();
+  const timerObserver = new TimerObserver((values) => {
+    const input = own.applyGenerator(draw({ ...FOR_FILE, isSample: true }, 'calibration', duration, values));
+    return { system: systemFor(input), input };
+  });
   const timersForRounds = (values: SettingValues = {}): readonly ObservedTimer[] => {
     const system = configured(values);
     // The members of a declared cluster get faults that are aimed at their roles.
     const isPlain = system.programs.length === 0 && system.cluster === null;
-    if (!isPlain || system.members.length < 2 || !hasPattern(definition.faults, 'rounds')) return [];
-    if (timersBySettings.size >= MAX_OBSERVED_SETTINGS) timersBySettings.clear();
-    return timersBySettings.getOrInsertComputed(JSON.stringify(values), () => {
-      const sample = own.applyGenerator(
-        draw({ ...FOR_FILE, isSample: true }, 'calibration', duration, values),
-      );
-      return observedTimers(systemFor(sample), sample);
-    });
+    const hasRounds = isPlain && system.members.length > 1 && hasPattern(definition.faults, 'rounds');
+    return hasRounds ? timerObserver.timersWith(values) : [];
   };
   // Generates a seed's input in stages, each of which takes the result of the one before. `statedLength`
   // replaces the system's `duration`.
@@ -400,6 +394,7 @@ export function defineSystem(
       },
     }),
     ...(programs.length === 0 && { searchSubject: (input) => configured(input.settings).searchSubject() }),
+    observeTimersWith: (loop) => void (timerObserver.loop = loop),
     variations: (input) =>
       differingDefaults(settings, input.settings ?? {}).map((values) => ({
         ...values,

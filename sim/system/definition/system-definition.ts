@@ -213,6 +213,11 @@ export interface DefinedSystem {
   readonly diskModel?: DiskModel;
   /** The fields that {@link SystemTemplate.network} states. */
   readonly network?: Partial<NetworkProfile>;
+  /**
+   * Sets the loop of the short run in which `generate` learns the timers of state machines. It must call `step` until that
+   * returns false, and may hide the output of the processes, or stop a step that never returns.
+   */
+  observeTimersWith?(loop: (step: () => boolean) => void): void;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramProfile): void;
   /** Present for a service: a system with a database or an HTTP client. */

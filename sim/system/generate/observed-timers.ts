@@ -2,6 +2,7 @@ import type { Monitor } from '../../checks/property/property.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { ObservedTimer } from '../../runs/input/pacing-timers.ts';
+import type { SettingValues } from '../../runs/input/settings.ts';
 import type { SystemInput } from '../../runs/input/system-input.ts';
 import { createWorld } from '../../world/run.ts';
 import type { System } from '../../world/spec/system.ts';
@@ -9,18 +10,47 @@ import type { System } from '../../world/spec/system.ts';
 /** The length of the observation. A protocol has set its timers long before. */
 const MAX_EVENTS = 2000;
 
-/** Runs the beginning of an input without its faults, and returns the timers that the members have set. */
-export function observedTimers(system: System<ProcessTypes>, input: SystemInput): readonly ObservedTimer[] {
-  const { seed, profile, span } = input;
-  const watch = new TimerWatch(system);
-  const plan = { faults: [], requests: input.plan.requests };
-  try {
-    const world = createWorld({ seed, system, profile, plan, span, families: [], watch: () => watch });
-    for (let events = 0; events < MAX_EVENTS && world.step(); events += 1);
-  } catch {
-    // A seed's own run reports the error of a process, with its trace.
+/** The max number of combinations of settings whose timers are remembered. */
+const MAX_REMEMBERED = 1000;
+
+/** The system and the input of a run. */
+interface Sample {
+  readonly system: System<ProcessTypes>;
+  readonly input: SystemInput;
+}
+
+/** Learns the members' timers for each combination of settings, from the beginning of a run without faults. */
+export class TimerObserver {
+  /** Calls `step` until that returns false. */
+  loop = (step: () => boolean): void => {
+    while (step());
+  };
+  private readonly sampleFor: (values: SettingValues) => Sample;
+  private readonly remembered = new Map<string, readonly ObservedTimer[]>();
+
+  constructor(sampleFor: (values: SettingValues) => Sample) {
+    this.sampleFor = sampleFor;
   }
-  return [...watch.timers.values()];
+
+  timersWith(values: SettingValues): readonly ObservedTimer[] {
+    if (this.remembered.size >= MAX_REMEMBERED) this.remembered.clear();
+    return this.remembered.getOrInsertComputed(JSON.stringify(values), () =>
+      this.observe(this.sampleFor(values)),
+    );
+  }
+
+  private observe({ system, input }: Sample): readonly ObservedTimer[] {
+    const { seed, profile, span } = input;
+    const watch = new TimerWatch(system);
+    const plan = { faults: [], requests: input.plan.requests };
+    try {
+      const world = createWorld({ seed, system, profile, plan, span, families: [], watch: () => watch });
+      this.loop(() => world.view.events < MAX_EVENTS && world.step());
+    } catch {
+      // A seed's own run reports the error of a process, with its trace.
+    }
+    return [...watch.timers.values()];
+  }
 }
 
 class TimerWatch implements Monitor<ProcessTypes> {

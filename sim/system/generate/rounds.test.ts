@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { always } from '../../checks/invariants/always.ts';
 import { WHOLE_DEFINITION } from '../../checks/property/obligations.ts';
 import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import type { SystemInput } from '../../runs/input/system-input.ts';
 import { faultsForOrder } from '../../runs/input/stated-network.ts';
 import { payloadOf, scriptedProcess } from '../../testing/scripted-process.ts';
@@ -35,6 +36,7 @@ const inputsOf = (parts?: object, isForFile = false) => {
   return SEEDS.map((seed) => system.generate(seed, undefined, {}, isForFile));
 };
 const hasRounds = ({ plan }: SystemInput) => plan.faults.length > 20;
+const lengthOf = (fault: Fault) => ('for' in fault ? (fault.for ?? 0) : 0);
 const kindsIn = (inputs: readonly SystemInput[]) =>
   new Set(inputs.flatMap(({ plan }) => plan.faults.map(({ fault }) => fault.kind)));
 
@@ -55,7 +57,7 @@ it('about half of the seeds have rounds, and the others keep their plans', () =>
 
 it('most divisions begin when the one before ends', () => {
   const follows = inputsOf({ faults: ['rounds'] }).flatMap(({ plan: { faults } }) => {
-    const ends = new Set(faults.map(({ at, fault }) => at + fault.for));
+    const ends = new Set(faults.map(({ at, fault }) => at + lengthOf(fault)));
     return faults.map(({ at }) => ends.has(at));
   });
   expect(follows.filter(Boolean).length / follows.length).toBeGreaterThan(0.6);
@@ -69,7 +71,7 @@ it.each([40, 4000])('the longest rounds last twice the timeout of %i ms that the
   });
   const lengths = SEEDS.flatMap(
     (seed) => system.generate(seed, undefined, { timeout: ms * MILLISECOND }).plan.faults,
-  ).map(({ fault }) => fault.for);
+  ).map(({ fault }) => lengthOf(fault));
   expect(Math.max(...lengths) / (ms * MILLISECOND)).toBeCloseTo(2, 1);
 });
 
@@ -124,7 +126,7 @@ it('defining a system runs none of its processes, and generating survives their 
 it('names the duration that fits a long timeout, which then gets no warning', () => {
   const nodes = membersWith(40 * SECOND);
   expect(warningsOf({ nodes })).toMatchObject([
-    { id: 'the timer silence', remedy: expect.stringContaining("duration: '6m40s'") },
+    { id: 'the timer silence', remedy: expect.stringContaining("duration: '6m40s'") as unknown },
   ]);
   expect(warningsOf({ nodes, duration: '6m40s' })).toEqual([]);
 });
