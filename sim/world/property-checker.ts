@@ -68,7 +68,7 @@ export class PropertyChecker<T extends ProcessTypes> {
   /** The tallies of the unselected properties, which are counted but never reported. */
   private readonly unselected = new Map<string, PropertyTally>();
   private readonly measureLog: MeasureLog;
-  private readonly wakes = new WakeList();
+  private readonly wakes = new WakeList<() => void>();
   private readonly acceptedFailures: AcceptedFailures;
   private readonly instances: SignatureContext['instances'];
   private found: Violation | null = null;
@@ -158,7 +158,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     const at = this.wakes.next;
     for (let woken = 0; this.wakes.next <= at && this.found === null; woken += 1) {
       if (woken > WAKES_PER_INSTANT) throw new Error(`monitors keep asking to be woken at ${at}`);
-      this.monitors[this.wakes.pop()]?.onWake?.();
+      this.wakes.pop()();
     }
   }
 
@@ -321,8 +321,9 @@ export class PropertyChecker<T extends ProcessTypes> {
     return tally;
   }
 
-  /** Creates the reporter of the monitor that gets this index in `monitors`, by which `wake` finds it. */
+  /** Creates the reporter of the monitor that gets this index in `monitors`. */
   private reporter(monitor: number): Reporter {
+    const onWake = (): void => this.monitors[monitor]?.onWake?.();
     return {
       exercise: (property, times = 1) => {
         this.tallyOf(property).exercised += times;
@@ -369,9 +370,7 @@ export class PropertyChecker<T extends ProcessTypes> {
         this.lastJump = jump;
         this.probes?.moveClocks(jump.by);
       },
-      wakeAt: (at) => {
-        this.wakes.add(Math.max(at, this.view.now), monitor);
-      },
+      wakeAt: (at, check = onWake) => this.wakes.add(Math.max(at, this.view.now), check),
     };
   }
 }

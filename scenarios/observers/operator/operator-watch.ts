@@ -113,11 +113,6 @@ class OperatorWatch implements ClusterMonitor {
     if (this.isStale) this.sampleLists();
   }
 
-  onWake(): void {
-    this.observer.wake();
-    if (this.isStale) this.sampleLists();
-  }
-
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind === 'leaderless') this.recordWarning(node, note);
     else if (note.kind === 'leaderless-ended') this.episodes.onEnded(node, note.episode);

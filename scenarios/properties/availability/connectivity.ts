@@ -1,6 +1,7 @@
 import type { Fault } from '../../../sim/index.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../cluster.ts';
 import { SLOW_SAVE } from '../bounds.ts';
+import { NodeTime } from '../time/node-time.ts';
 import { conditionOfLink, isAwake } from './conditions.ts';
 import type { Condition } from './conditions.ts';
 
@@ -27,6 +28,8 @@ const instances = new WeakMap<View, Connectivity>();
  * a node changes, which is rare.
  */
 export class Connectivity implements ClusterMonitor {
+  readonly time: NodeTime;
+  readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
   private readonly driftPpm: number;
   private readonly maxLatency: number;
@@ -48,6 +51,8 @@ export class Connectivity implements ClusterMonitor {
 
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
+    this.time = new NodeTime(view);
+    this.parts = [this.time];
     this.driftPpm = context.options.clockDriftPpm;
     this.maxLatency = context.profile.network.latency[1];
     this.maxClientLatency = Math.max(this.maxLatency, context.profile.network.clientLatency?.[1] ?? 0);
@@ -148,14 +153,6 @@ export class Connectivity implements ClusterMonitor {
    */
   allWork(nodes: readonly number[], from: number): boolean {
     return nodes.every((a) => nodes.every((b) => b > a || this.heldSince('works', a, b, from)));
-  }
-
-  /**
-   * Returns whether a node has processed every timer that was due at the true time `from`: it has been steady
-   * since then, and is not saving. During a save, a timer can wait behind other inputs.
-   */
-  isUpToDate(node: number, from: number): boolean {
-    return this.view.savingSince(node) < 0 && this.heldSince('steady', node, node, from);
   }
 
   /** Returns the condition of the link from one node to another, for the slowest network that the limits allow for. */

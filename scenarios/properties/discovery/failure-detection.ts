@@ -6,7 +6,8 @@ import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { memberNodes } from '../../observers/facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../availability/connectivity.ts';
-import { wakeUpScheduler } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 import { declared } from '../declaration.ts';
 
 /** The property that {@link failureDetection} checks. */
@@ -79,7 +80,7 @@ class FailureDetectionMonitor implements ClusterMonitor {
   private readonly nodes: readonly number[];
   /** By stopped node and then by observer: the outdated listing. */
   private readonly beliefs = new Map<number, (Belief | undefined)[]>();
-  private readonly scheduleCheck: () => void;
+  private readonly waits: Waits;
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
@@ -88,11 +89,12 @@ class FailureDetectionMonitor implements ClusterMonitor {
     this.parts = [this.connectivity];
     this.nodes = memberNodes(view);
     this.bound = failureDetectedWithin(this.nodes.length, controller.gossip);
-    this.scheduleCheck = wakeUpScheduler(view, report, this.bound);
+    this.waits = new Waits(view, report, this.connectivity);
   }
 
   onStart(node: number): void {
     this.beliefs.delete(node);
+    this.waits.cancel(node);
   }
 
   onStop(node: number): void {
@@ -103,7 +105,7 @@ class FailureDetectionMonitor implements ClusterMonitor {
       if (refutation >= 0) beliefs[observer] = { refutation, since: this.view.now };
     }
     this.beliefs.set(node, beliefs);
-    this.report.wakeAt(this.view.now + this.bound);
+    this.waits.start(this.expectDeath(node, beliefs), node);
   }
 
   /**
@@ -120,26 +122,18 @@ class FailureDetectionMonitor implements ClusterMonitor {
     }
   }
 
-  onWake(): void {
-    let isOpen = false;
-    for (const [node, beliefs] of this.beliefs) {
-      for (const observer of this.nodes) {
-        if (observer === node) continue;
-        this.check(node, observer, beliefs);
-        if (beliefs[observer] !== undefined) isOpen = true;
-      }
+  private *expectDeath(node: number, beliefs: (Belief | undefined)[]): Wait {
+    // An observer can learn of the node from others, for as long as it is down.
+    for (;;) {
+      yield this.view.now + this.bound;
+      for (const observer of this.nodes) this.check(node, observer, beliefs);
     }
-    if (isOpen) this.scheduleCheck();
   }
 
-  /**
-   * Checks that one controller no longer lists a stopped node as alive or suspect, if the time allowed for
-   * that has passed.
-   */
+  /** Checks that one controller no longer lists a stopped node as it did a whole bound ago. */
   private check(node: number, observer: number, beliefs: (Belief | undefined)[]): void {
     const { view } = this;
     const belief = beliefs[observer];
-    if (belief !== undefined && view.now < belief.since + this.bound) return;
     const refutation = this.refutationOf(observer, node);
     if (refutation < 0) {
       if (belief !== undefined && view.isUp(observer)) this.report.exercise('gossip-buries');

@@ -31,7 +31,7 @@ testCases(
       bench.world.now = now;
       monitor.onConditions?.();
     }
-    bench.runUntil(SECOND, () => monitor.onWake?.());
+    bench.runUntil(SECOND);
   },
   [
     ['at 705: gossip-spreads', dead, { [`${UPDATE}.address`]: 'b' }],

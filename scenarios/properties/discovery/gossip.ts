@@ -7,6 +7,8 @@ import { memberNodes } from '../../observers/facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../availability/connectivity.ts';
 import { declared } from '../declaration.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 
 /** The property that {@link gossip} checks. */
 const GOSSIP_SPREADS = declared({ tier: 'guarantee', subject: 'discovery' }, [
@@ -52,15 +54,14 @@ class GossipMonitor implements ClusterMonitor {
   private readonly isChecked: boolean;
   private readonly bound: number;
   private readonly nodes: readonly number[];
-  /** The true time since which nothing has changed. */
-  private since = 0;
-  private checkedPeriod = -1;
+  private readonly waits: Waits;
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
+    this.waits = new Waits(view, report, this.connectivity);
     this.nodes = memberNodes(view);
     // If responses to probes cannot arrive in time, as on saturated links, nodes are suspected again and
     // again, so nothing is checked.
@@ -81,12 +82,16 @@ class GossipMonitor implements ClusterMonitor {
     this.restartBound();
   }
 
-  onWake(): void {
+  private restartBound(): void {
+    if (this.isChecked) this.waits.start(this.expectAcquaintance(), 0);
+  }
+
+  private *expectAcquaintance(): Wait {
     const { view } = this;
-    if (!this.isChecked || this.checkedPeriod === this.since || view.now < this.since + this.bound) return;
-    this.checkedPeriod = this.since;
+    const since = Math.max(view.now, this.connectivity.clearFrom);
+    yield since + this.bound;
     const running = this.nodes.filter((node) => view.isUp(node));
-    if (!this.connectivity.allWork(running, this.since)) return;
+    if (!this.connectivity.allWork(running, since)) return;
     for (const observer of this.nodes) {
       const state = asController(view.state(observer));
       if (state === undefined || !isClusterMember(state)) continue;
@@ -110,7 +115,7 @@ class GossipMonitor implements ClusterMonitor {
         this.report.violate('gossip-spreads', {
           node: observer,
           others: [node],
-          since: view.now - this.bound,
+          since,
           message: `${view.name(observer)} does not know ${view.name(node)} as alive at its address, although nothing has changed for ${this.bound} µs.`,
           expected: `alive at ${address}, in cluster ${other.cluster}`,
           seen:
@@ -121,11 +126,6 @@ class GossipMonitor implements ClusterMonitor {
         return;
       }
     }
-  }
-
-  private restartBound(): void {
-    this.since = Math.max(this.view.now, this.connectivity.clearFrom);
-    this.report.wakeAt(this.since + this.bound);
   }
 }
 

@@ -50,7 +50,7 @@ testCases(
       { wait: 0, 'first.cluster': 1 },
       { wait: 9, 'ctrl1.paused': true },
     ],
-    ['repeats its search', { wait: 9 }, { wait: 9, now: 0 }, { wait: 2 * SECOND + 1 }],
+    ['repeats its search', { wait: 9 }, { wait: 9, now: 0 }],
     ['a hello to ctrl2', { sent: [] }],
     ['before its seeds', { sent: ['hello', 'lookup'] }],
     ['one of its services', second, { 'first.fixed.settings.discovery.seeds': [] }],
@@ -67,16 +67,12 @@ testCases(
     monitor.onStep?.(0, partial(s.before), partial(s.after), null);
     bench.world.node(0).paused = s.isPaused;
     monitor.onConditions?.();
-    bench.runUntil(20 * SECOND, () => monitor.onWake?.());
+    bench.runUntil(20 * SECOND);
   },
   [
+    ['at 1000002:', {}, { [`before.${DISCOVERY}.repairing`]: true, [`after.${DISCOVERY}.repairing`]: true }],
     [
-      ['seen 10000000 µs', 'seen 20000000 µs'],
-      {},
-      { [`before.${DISCOVERY}.repairing`]: true, [`after.${DISCOVERY}.repairing`]: true },
-    ],
-    [
-      'seen 12000000 µs',
+      'at 9000002:',
       { [`after.${DISCOVERY}.known.1.contact.incarnation`]: 2 },
       { [`after.${DISCOVERY}.repairing`]: true },
     ],

@@ -3,7 +3,8 @@ import type { ControllerState } from '../../../core/controller/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
-import { trueTimeOfPast } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 import { Connectivity } from '../availability/connectivity.ts';
 import { declared } from '../declaration.ts';
 
@@ -17,11 +18,6 @@ const SEARCH_ORDER = declared({ tier: 'guarantee', subject: 'discovery' }, [
     kind: 'always',
   },
 ]);
-
-/** The time that a save and clock drift may add to a wait, in microseconds. */
-const SLACK = 1_000_000;
-/** The interval between checks for nodes that have stopped searching, in microseconds. */
-const CHECK_INTERVAL = 10_000_000;
 
 /**
  * Returns the family with the property that blank controllers search for the others in the right order and at
@@ -70,6 +66,7 @@ class SearchMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
+  private readonly waits: Waits;
   /** By node: the recipients of its hellos and lookups since its last round of discovery began. */
   private readonly since: SearchRound[] = [];
   /** By node: the recipients of its hellos and lookups in the current simulator event. */
@@ -101,7 +98,7 @@ class SearchMonitor implements ClusterMonitor {
       this.waitingSince.push(-1);
       this.sweep.push(0);
     }
-    report.wakeAt(CHECK_INTERVAL);
+    this.waits = new Waits(view, report, this.connectivity);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
@@ -160,16 +157,13 @@ class SearchMonitor implements ClusterMonitor {
     if (timed && last >= 0) {
       const waited = this.view.localClock(node) - last;
       const { min, max } = after.fixed.settings.discovery.retry;
-      // A member searches only while it knows no leader, so the upper limit applies only to blank nodes.
-      const late = after.cluster === 0 && waited > max + SLACK;
-      if (waited < min || late) {
+      if (waited < min)
         this.violate(
           node,
           `repeats its search after ${waited} µs`,
           `from ${min} to ${max} µs`,
           `${waited} µs`,
         );
-      }
     }
     this.startWait(node, after);
     this.sweep[node] = timed || before === undefined ? rounds : 0;
@@ -185,32 +179,23 @@ class SearchMonitor implements ClusterMonitor {
     this.early[node] = emptyRound();
   }
 
-  onWake(): void {
-    const { view } = this;
-    this.report.wakeAt(view.now + CHECK_INTERVAL);
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      const state = asController(view.state(node));
-      const last = this.waitingSince[node] ?? -1;
-      if (state === undefined || last < 0 || state.cluster !== 0) continue;
-      const waited = view.localClock(node) - last;
-      const { max } = state.fixed.settings.discovery.retry;
-      if (waited <= max + SLACK) continue;
-      this.violate(
-        node,
-        'is blank, but no longer searches for other controllers',
-        `within ${max} µs`,
-        `${waited} µs`,
-        trueTimeOfPast(view, node, last),
-      );
-    }
-  }
-
   /**
    * Records the start of a blank node's retry timer. Members stop and resume their search as leaders come and
    * go, so their next retry is unknown.
    */
-  private startWait(node: number, { cluster }: ControllerState): void {
+  private startWait(node: number, { cluster, fixed }: ControllerState): void {
+    if (cluster === 0) this.waits.start(this.expectRetry(node, fixed.settings.discovery.retry.max), node);
+    else this.waits.cancel(node);
     this.waitingSince[node] = cluster === 0 && this.connectivity.runs(node) ? this.view.localClock(node) : -1;
+  }
+
+  private *expectRetry(node: number, max: Micros): Wait {
+    const { view } = this;
+    const since = view.now;
+    yield* this.waits.untilActed(node, max);
+    if (asController(view.state(node))?.cluster !== 0) return;
+    const what = 'is blank, but no longer searches for other controllers';
+    this.violate(node, what, `within ${max} µs`, `${view.now - since} µs`, since);
   }
 
   /**

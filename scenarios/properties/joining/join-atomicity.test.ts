@@ -275,7 +275,7 @@ describe('the property join-bounded (S2.7)', () => {
     b.world.node(1).savingSince = 0;
     expect(b.pass(LONG).violated).toEqual([]);
     b.world.node(1).savingSince = -1;
-    expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
+    expect(b.conditions().pass(0).violated).toEqual(['join-bounded']);
   });
 
   it('fails if a step exceeds its own timeout', () => {

@@ -37,8 +37,7 @@ function run(s: typeof CLUSTER, bench: Bench, begin: (completion: JoinCompletion
   Leaders.of(world).onStep(0, undefined, partial({ raft: { ...LEADING, role: { kind: s.role } } }));
   world.now = s.now;
   begin(completion);
-  completion.checkDeadlines();
-  bench.runUntil(9 * SECOND, () => completion.checkDeadlines());
+  bench.runUntil(9 * SECOND);
 }
 
 const rival = (term: number, cluster = 1): Patch => ({
@@ -121,7 +120,8 @@ testCases(
       Object.assign(bench.world.node(3), s.later);
     }),
   [
-    [['at 2060000:', 'at 5000000:'], {}, { 'later.offset': -SECOND }],
+    [['at 2060000:', 'at 4000002:'], {}],
+    [['at 2060000:', 'at 5000002:'], { 'later.offset': -SECOND }],
     ['beyond its timeout', lossy, { released: 5 }, { isolated: [0] }],
     ['still reserved although', { 'later.savingSince': 0 }],
     [SILENT, { 'later.durable': undefined }],

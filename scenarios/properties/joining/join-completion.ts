@@ -5,7 +5,8 @@ import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts
 import { isLivenessChecked, longestRoundTrip } from '../bounds.ts';
 import type { Member, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
-import { wakeUpScheduler } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 import { joinStateOf } from '../tracking/disk-state.ts';
 import { lastIndexOf } from '../tracking/log-reading.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
@@ -17,31 +18,14 @@ import { Leaders, currentLeader } from '../tracking/leaders.ts';
 /** The number of round trips that the deadlines allow for. */
 const ROUND_TRIPS = 5;
 
-/** A committed member whose join is not complete yet. */
-interface IncompleteJoin {
-  readonly cluster: number;
-  readonly node: number;
-  readonly incarnation: number;
-  /** The true time of its commit, or the last one at which the leader had a backlog. */
-  readonly since: Micros;
-}
+/** The true time between two checks of a join that is neither completed nor undone. */
+const CHECK_INTERVAL = SECOND;
 
-/** A reservation on a node's disk, with the time by which it must be gone. */
+/** A reservation on a node's disk, with the true and the local time at which it was granted. */
 interface HeldReservation {
-  readonly node: number;
-  readonly ticket: number;
-  /** The true time at which the reservation was granted. */
-  readonly since: Micros;
-  /** The node's local time at which the reservation expires. */
-  readonly deadline: Micros;
-}
-
-/** A reservation that a leader has released. */
-interface ReleasedReservation {
-  readonly leader: number;
-  readonly node: number;
   readonly ticket: number;
   readonly since: Micros;
+  readonly sinceLocal: Micros;
 }
 
 /**
@@ -69,21 +53,11 @@ export class JoinCompletion {
   private readonly leaveBound: Micros;
   /** The time within which a released reservation must be gone if no message is lost. */
   private readonly releaseBound: Micros;
-  private readonly incomplete = new Map<string, IncompleteJoin>();
+  private readonly waits: Waits;
   private readonly held = new Map<number, HeldReservation>();
-  /** The releases that have not been checked yet, oldest first, which is the order of their deadlines. */
-  private readonly releases: ReleasedReservation[] = [];
-  /** By member key: the true time at which the removal was committed. */
-  private readonly removedAt = new Map<string, Micros>();
   /** The keys of the members that any configuration has had as voters. A node's own mark could be wrong. */
   private readonly voters = new Set<string>();
   private readonly leaders: Leaders;
-  /**
-   * Whether `incomplete` and `removedAt` are checked every second, which lasts until both are empty.
-   * Reservations and releases schedule their own wake-ups.
-   */
-  private isPolling = false;
-  private readonly scheduleCheck: () => void;
 
   constructor(
     context: ClusterContext,
@@ -108,21 +82,16 @@ export class JoinCompletion {
     this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
     this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
     this.releaseBound = trips + SECOND;
-    this.scheduleCheck = wakeUpScheduler(view, report, SECOND);
+    this.waits = new Waits(view, report, connectivity);
   }
 
   /** Starts the deadlines for members whose addition or removal has been committed. */
   onCommit(cluster: number, added: readonly Member[], removed: readonly Member[]): void {
-    for (const { id, incarnation } of added) {
-      if (this.atomicity.isBound(cluster, id, incarnation)) continue;
-      const key = memberKey(cluster, id, incarnation);
-      if (this.incomplete.has(key)) continue;
-      this.incomplete.set(key, { cluster, node: id, incarnation, since: this.view.now });
-    }
-    for (const { id, incarnation } of removed) {
-      this.removedAt.set(memberKey(cluster, id, incarnation), this.view.now);
-    }
-    if (this.incomplete.size > 0 || removed.length > 0) this.startPolling();
+    if (!this.isChecked) return;
+    for (const member of added)
+      if (!this.atomicity.isBound(cluster, member.id, member.incarnation))
+        this.waits.start(this.expectBinding(cluster, member));
+    for (const member of removed) this.waits.start(this.expectLeaving(cluster, member));
   }
 
   /** Records the voters of a configuration in any node's log. */
@@ -141,142 +110,93 @@ export class JoinCompletion {
       this.report.exercise('join-settles');
     }
     if (reservation === null) return;
-    const deadline = this.view.localClock(node) + this.reservationTime;
-    this.held.set(node, { node, ticket: reservation.ticket, since: this.view.now, deadline });
-    this.report.wakeAt(this.view.trueTimeOf(node, deadline) + SECOND);
+    const { ticket } = reservation;
+    this.held.set(node, { ticket, since: this.view.now, sinceLocal: this.view.localClock(node) });
+    this.onStart(node);
+  }
+
+  /** Starts the wait for the expiry of a node's reservation, which outlasts a restart. */
+  onStart(node: number): void {
+    const held = this.held.get(node);
+    if (held !== undefined) this.waits.start(this.expectExpiry(node, held), node);
   }
 
   /** Starts the deadline for a reservation that a leader has released after refusing the join. */
   onRelease(leader: number, node: number, ticket: number): void {
-    if (!this.isChecked) return;
-    this.releases.push({ leader, node, ticket, since: this.view.now });
-    this.report.wakeAt(this.view.now + this.releaseBound);
+    if (this.isChecked) this.waits.start(this.expectRelease(leader, node, ticket));
   }
 
-  /**
-   * Reports each reservation, addition and removal that has missed its deadline. It runs at every wake-up of
-   * the monitor, including those that other checkers have scheduled.
-   */
-  checkDeadlines(): void {
-    this.checkReservations();
-    this.checkReleases();
-    if (this.isChecked) {
-      this.checkAdditions();
-      this.checkRemovals();
-    }
-    if (this.isPolling && this.incomplete.size === 0 && this.removedAt.size === 0) this.isPolling = false;
-    if (this.isPolling) this.scheduleCheck();
+  private isReserved(node: number, ticket: number): boolean {
+    return joinStateOf(this.view.durable(node))?.reservation?.ticket === ticket;
   }
 
-  private startPolling(): void {
-    if (this.isPolling || !this.isChecked) return;
-    this.isPolling = true;
-    this.scheduleCheck();
+  private *expectExpiry(node: number, { ticket, since, sinceLocal }: HeldReservation): Wait {
+    const left = sinceLocal + this.reservationTime - this.view.localClock(node);
+    yield* this.waits.untilActed(node, Math.max(0, left));
+    if (!this.isReserved(node, ticket)) return;
+    this.violate(node, 'keeps a reservation beyond its timeout', {
+      expected: `gone ${this.reservationTime} µs after it was given`,
+      since,
+      seen: `ticket ${ticket} still reserved`,
+    });
   }
 
-  private checkReservations(): void {
+  private *expectRelease(leader: number, node: number, ticket: number): Wait {
+    const since = this.view.now;
+    yield since + this.releaseBound;
+    if (!this.connectivity.heldSince('steady', leader, node, since)) return;
+    this.report.exercise('join-settles');
+    if (!this.isReserved(node, ticket)) return;
+    this.violate(node, `is still reserved although ${this.view.name(leader)} has refused the join`, {
+      expected: 'released',
+      others: [leader],
+      since,
+      seen: `ticket ${ticket} still reserved`,
+    });
+  }
+
+  /** An added member's join must be recorded as complete, or undone, once a leader has had a quorum and no backlog for all of `bindBound`. */
+  private *expectBinding(cluster: number, { id: node, incarnation }: Member): Wait {
     const { view } = this;
-    for (const { node, ticket, since, deadline } of this.held.values()) {
-      if (joinStateOf(view.durable(node))?.reservation?.ticket !== ticket) {
-        this.held.delete(node);
-        continue;
-      }
-      if (view.localClock(node) < deadline) continue;
-      if (!this.connectivity.isUpToDate(node, view.now - SECOND)) {
-        // The node cannot have processed its timer yet, so check again later.
-        this.scheduleCheck();
-        continue;
-      }
-      this.held.delete(node);
-      this.violate(node, 'keeps a reservation beyond its timeout', {
-        expected: `gone ${this.reservationTime} µs after it was given`,
-        since,
-        seen: `ticket ${ticket} still reserved`,
-      });
-    }
-  }
-
-  private checkReleases(): void {
-    const { view, releases } = this;
-    while (releases[0] !== undefined && releases[0].since + this.releaseBound <= view.now) {
-      const { leader, node, ticket, since } = releases[0];
-      releases.shift();
-      if (!this.connectivity.heldSince('steady', leader, node, since)) continue;
-      this.report.exercise('join-settles');
-      if (joinStateOf(view.durable(node))?.reservation?.ticket !== ticket) continue;
-      this.violate(node, `is still reserved although ${view.name(leader)} has refused the join`, {
-        expected: 'released',
-        others: [leader],
-        since,
-        seen: `ticket ${ticket} still reserved`,
-      });
-    }
-  }
-
-  /**
-   * Reports each added member whose join is neither recorded as complete nor undone, although a leader has
-   * had a quorum and no backlog for all of `bindBound`.
-   */
-  private checkAdditions(): void {
-    const { view } = this;
-    for (const [key, { cluster, node, incarnation, since }] of this.incomplete) {
+    for (let since = view.now; ;) {
+      yield view.now + CHECK_INTERVAL;
       const leader = currentLeader(view, cluster);
       const state = leader < 0 ? undefined : asController(view.state(leader));
       const bound = this.atomicity.isBound(cluster, node, incarnation);
       const member = this.committedMembers.members(cluster).find((each) => each.id === node);
-      const isMember = member?.incarnation === incarnation;
       const recorded = state?.raft.replica.machine.bound[node]?.incarnation === incarnation;
       // A voter needs no record: it could not have caught up without being bound.
-      if (!isMember || (bound && (recorded || member.suffrage === 'voter'))) {
-        this.incomplete.delete(key);
-        this.report.exercise('join-settles');
-        continue;
-      }
-      if (state !== undefined && hasBacklog(state.raft)) {
-        this.incomplete.set(key, { cluster, node, incarnation, since: view.now });
-        continue;
-      }
+      if (member?.incarnation !== incarnation || (bound && (recorded || member.suffrage === 'voter')))
+        return this.report.exercise('join-settles');
+      if (state !== undefined && hasBacklog(state.raft)) since = view.now;
       const from = view.now - this.bindBound;
       if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
       // An unbound node must be removed even if it is unreachable, but a bound one is recorded only if the
       // leader can reach it.
       if (bound && !this.connectivity.heldSince('works', leader, node, from)) continue;
-      this.incomplete.delete(key);
-      this.violate(
-        node,
-        `is a member of cluster ${cluster} without ${bound ? 'being recorded' : 'being bound'}`,
-        {
-          expected: `bound and recorded, or removed, within ${this.bindBound} µs`,
-          seen: `member ${incarnation}, ${bound ? 'bound' : 'not bound'}`,
-          others: [leader],
-          since,
-        },
-      );
+      const what = `is a member of cluster ${cluster} without being ${bound ? 'recorded' : 'bound'}`;
+      return this.violate(node, what, {
+        expected: `bound and recorded, or removed, within ${this.bindBound} µs`,
+        seen: `member ${incarnation}, ${bound ? 'bound' : 'not bound'}`,
+        others: [leader],
+        since,
+      });
     }
   }
 
-  /**
-   * Reports each removed learner that still has its cluster's id, although it has been connected to all
-   * members for all of `leaveBound`.
-   */
-  private checkRemovals(): void {
+  /** A removed learner must have dropped its cluster's id once it has been connected to all members for all of `leaveBound`. */
+  private *expectLeaving(cluster: number, { id: node, incarnation: ticket }: Member): Wait {
     const { view } = this;
-    const from = view.now - this.leaveBound;
-    for (const [key, since] of this.removedAt) {
-      const [cluster = 0, node = 0, ticket = 0] = key.split('/').map(Number);
+    for (const since = view.now; ;) {
+      yield view.now + CHECK_INTERVAL;
       const slice = joinStateOf(view.durable(node));
-      if (slice?.cluster !== cluster || slice.ticket !== ticket || (slice.voted && this.voters.has(key))) {
-        this.removedAt.delete(key);
-        continue;
-      }
-      const leader = currentLeader(view, cluster);
+      if (slice?.cluster !== cluster || slice.ticket !== ticket) return;
+      if (slice.voted && this.voters.has(memberKey(cluster, node, ticket))) return;
+      const [leader, from] = [currentLeader(view, cluster), view.now - this.leaveBound];
       if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
-      const reached = this.committedMembers
-        .members(cluster)
-        .every(({ id }) => this.connectivity.heldSince('works', id, node, from));
-      if (!reached) continue;
-      this.removedAt.delete(key);
-      this.violate(node, `is still bound to cluster ${cluster}, which has removed it`, {
+      const members = this.committedMembers.members(cluster);
+      if (!members.every(({ id }) => this.connectivity.heldSince('works', id, node, from))) continue;
+      return this.violate(node, `is still bound to cluster ${cluster}, which has removed it`, {
         expected: `blank again within ${this.leaveBound} µs, because it has never voted`,
         seen: `bound by ticket ${ticket}`,
         others: [leader],

@@ -12,14 +12,14 @@ testCases(
   (s, bench) => {
     const deadlines = deadlinesOf(bench);
     deadlines.onRequest(0, 7, 3);
-    deadlines.onStop(s.stopped);
+    bench.connectivity.time.onStop(s.stopped);
     deadlines.onJoinEnd(0, partial({ join: 1, node: 3, outcome: s.logged }));
     deadlines.onResponse(0, s.id, partial({ outcome: { kind: 'refused', refusal: s.refusal } }));
-    bench.runUntil(9 * SECOND, () => deadlines.checkDeadlines());
+    bench.runUntil(9 * SECOND);
   },
   [
     [SILENT, {}, { stopped: 0, id: 8 }],
-    ['at 2250000: join-bounded', { id: 8 }],
+    ['at 2000002: join-bounded', { id: 8 }],
     ['no log line [', { logged: 'NO_LEADER' }],
     ["hint 'Do y.' [", { 'refusal.found': '' }],
     ["hint 'Do y' [", { 'refusal.remedy': 'Do y' }],
@@ -35,11 +35,11 @@ testCases(
     bench.world.now = SECOND;
     for (const join of s.retries) deadlines.onCheckSent(0, partial({ join, layer: 'network' }));
     deadlines.onJoinEnd(0, partial({ join: s.ended }));
-    bench.runUntil(9 * SECOND, () => deadlines.checkDeadlines());
+    bench.runUntil(9 * SECOND);
   },
   [
-    ['at 1250000: join-bounded: ctrl1 is still in the state step', {}, { retries: [7] }],
-    ['at 2250000:', { retries: [8] }],
+    ['at 1000002: join-bounded: ctrl1 is still in the state step', {}, { retries: [7] }],
+    ['at 2000002:', { retries: [8] }],
     [
       SILENT,
       { ended: 7 },

@@ -6,28 +6,10 @@ import type {
 import type { Micros, ViolationDetail } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
-import { Deadlines } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 import { STEPS } from './join-progress.ts';
 import type { JoinAudit, JoinStep } from './join-progress.ts';
-
-/** A join request that has no response yet. */
-interface PendingRequest {
-  readonly node: number;
-  readonly target: number;
-  readonly requestedAt: Micros;
-  /** The local time by which the node must respond. */
-  readonly deadline: Micros;
-}
-
-/** The current step of a leader's join, with its deadline. */
-interface StepDeadline {
-  readonly join: number;
-  readonly step: JoinStep;
-  /** The true time at which the step began. */
-  readonly since: Micros;
-  /** The leader's local time by which the step must end. */
-  readonly deadline: Micros;
-}
 
 type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 
@@ -38,12 +20,15 @@ type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 export class JoinDeadlines {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly deadlines: Deadlines;
+  /** The waits for responses, by request, and for the ends of steps, by leader. */
+  private readonly responses: Waits;
+  private readonly steps: Waits;
   private readonly timeout: Micros;
   private readonly stepTimeout: Micros;
-  private readonly requests = new Map<number, PendingRequest>();
-  /** By leader: the current step of its join. */
-  private readonly steps: (StepDeadline | undefined)[] = [];
+  /** By id: the join requests that have no response yet, with the true time of their arrival. */
+  private readonly requests = new Map<number, { readonly target: number; readonly requestedAt: Micros }>();
+  /** By leader: the number of the join whose step has begun last. */
+  private readonly joins: number[] = [];
   /** By `node/outcome`: the true time at which a join of that node was last logged with that outcome. */
   private readonly loggedAt = new Map<string, Micros>();
 
@@ -55,15 +40,16 @@ export class JoinDeadlines {
   ) {
     this.view = view;
     this.report = report;
-    this.deadlines = new Deadlines(view, report, connectivity);
+    this.responses = new Waits(view, report, connectivity);
+    this.steps = new Waits(view, report, connectivity);
     this.timeout = timeout;
     this.stepTimeout = stepTimeout;
   }
 
   /** Starts the deadline of a join request that a node has received. */
   onRequest(node: number, id: number, target: number): void {
-    const deadline = this.deadlines.after(node, this.timeout);
-    this.requests.set(id, { node, target, requestedAt: this.view.now, deadline });
+    this.requests.set(id, { target, requestedAt: this.view.now });
+    this.responses.start(this.expectResponse(node, id, target), id);
   }
 
   /** Ends the deadline of a join request, and checks that a refusal was logged and explained. */
@@ -71,6 +57,7 @@ export class JoinDeadlines {
     const request = this.requests.get(id);
     if (request === undefined) return;
     this.requests.delete(id);
+    this.responses.cancel(id);
     this.report.exercise('join-bounded');
     if (outcome.kind !== 'refused') return;
     const { code, found, remedy } = outcome.refusal;
@@ -89,13 +76,7 @@ export class JoinDeadlines {
   /** Records that a node has logged the outcome of a join. */
   onJoinEnd(logger: number, { join, node, outcome }: JoinEndNote): void {
     this.loggedAt.set(`${node}/${outcome}`, this.view.now);
-    if (this.steps[logger]?.join === join) this.clearStep(logger);
-  }
-
-  /** Discards the deadlines of a node that has stopped. */
-  onStop(node: number): void {
-    for (const [id, request] of this.requests) if (request.node === node) this.requests.delete(id);
-    this.steps[node] = undefined;
+    if (this.joins[logger] === join) this.clearStep(logger);
   }
 
   /**
@@ -103,14 +84,14 @@ export class JoinDeadlines {
    * deadline.
    */
   onCheckSent(node: number, { join, layer }: Extract<MembershipMessage, { kind: 'join-check' }>): void {
-    if (this.steps[node]?.join !== join) this.startStep(node, join, layer);
+    if (!this.steps.has(node) || this.joins[node] !== join) this.startStep(node, join, layer);
   }
 
   /**
    * Starts the deadline of the next step, or clears the deadline, when a leader logs the result of a step.
    */
   onAudit(node: number, { join, layer, outcome }: JoinAudit): void {
-    if (this.steps[node] !== undefined) this.report.exercise('join-bounded');
+    if (this.steps.has(node)) this.report.exercise('join-bounded');
     const next = STEPS[STEPS.indexOf(layer) + 1];
     if (outcome !== 'passed' || next === undefined || next === 'binding') this.clearStep(node);
     else this.startStep(node, join, next);
@@ -118,39 +99,33 @@ export class JoinDeadlines {
 
   /** Discards the step deadline of a node whose join has ended or that no longer leads. */
   clearStep(node: number): void {
-    this.steps[node] = undefined;
+    this.steps.cancel(node);
   }
 
   private startStep(node: number, join: number, step: JoinStep): void {
-    this.steps[node] = {
-      join,
-      step,
-      since: this.view.now,
-      deadline: this.deadlines.after(node, this.stepTimeout),
-    };
+    this.joins[node] = join;
+    this.steps.start(this.expectStepEnd(node, step), node);
   }
 
-  /** Reports each request and each step that has missed its deadline. */
-  checkDeadlines(): void {
-    for (const [id, { node, target, requestedAt, deadline }] of this.requests) {
-      if (!this.deadlines.isMissed(node, deadline)) continue;
-      this.requests.delete(id);
-      this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
-        expected: `a response within ${this.timeout} µs`,
-        seen: 'none',
-        since: requestedAt,
-        request: id,
-      });
-    }
-    for (const [node, current] of this.steps.entries()) {
-      if (current === undefined || !this.deadlines.isMissed(node, current.deadline)) continue;
-      this.steps[node] = undefined;
-      this.violate(node, node, `is still in the ${current.step} step of a join`, {
-        expected: `at most ${this.stepTimeout} µs`,
-        seen: 'the step has not ended',
-        since: current.since,
-      });
-    }
+  private *expectResponse(node: number, request: number, target: number): Wait {
+    const since = this.view.now;
+    yield* this.responses.untilActed(node, this.timeout);
+    this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
+      expected: `a response within ${this.timeout} µs`,
+      seen: 'none',
+      since,
+      request,
+    });
+  }
+
+  private *expectStepEnd(node: number, step: JoinStep): Wait {
+    const since = this.view.now;
+    yield* this.steps.untilActed(node, this.stepTimeout);
+    this.violate(node, node, `is still in the ${step} step of a join`, {
+      expected: `at most ${this.stepTimeout} µs`,
+      seen: 'the step has not ended',
+      since,
+    });
   }
 
   private violate(

@@ -312,14 +312,12 @@ class JoinsMonitor implements ClusterMonitor {
     if (body.kind === 'joined') this.deadlines.onResponse(node, id, body);
   }
 
-  onStop(node: number): void {
-    this.deadlines.onStop(node);
-    this.outages.onStop(node);
+  onStart(node: number): void {
+    this.completion.onStart(node);
   }
 
-  onWake(): void {
-    this.deadlines.checkDeadlines();
-    this.completion.checkDeadlines();
+  onStop(node: number): void {
+    this.outages.onStop(node);
   }
 }
 

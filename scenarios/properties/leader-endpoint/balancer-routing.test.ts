@@ -54,9 +54,9 @@ testCases(
     routing.onLease(0, s.leaseEnd);
     if (s.heldUntil.every((until) => until <= s.now)) routing.refresh();
     routing.onMarkedDown(0);
-    bench.runUntil(3_600_002, () => routing.wake());
+    bench.runUntil(3_600_002);
     routing.onMarkedDown(0);
-    bench.runUntil(8 * SECOND, () => routing.wake());
+    bench.runUntil(8 * SECOND);
   },
   [
     [

@@ -6,7 +6,8 @@ import { downWithin, longestCheck, findShortLimit, upWithin } from '../../nodes/
 import { asBalancer } from '../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
-import { NodeAlarms } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 import { areLinked, isAwake } from '../availability/conditions.ts';
 
 /**
@@ -37,11 +38,7 @@ export class BalancerRouting {
   private readonly certain: LeaderAvailability[] = [];
   /** By node: the true time since which it certainly responds to checks, with any status, or Infinity. */
   private readonly responsiveSince: Micros[] = [];
-  /**
-   * By node: an alarm at the time by which the balancer must have marked it up, if it stays reachable and
-   * keeps its lease.
-   */
-  private readonly alarms: NodeAlarms;
+  private readonly waits: Waits;
   private readonly drift: number;
 
   constructor(
@@ -57,7 +54,7 @@ export class BalancerRouting {
     this.connectivity = connectivity;
     this.balancer = balancer;
     this.settings = settings;
-    this.alarms = new NodeAlarms(view, report);
+    this.waits = new Waits(view, report, connectivity);
     // The balancer's clock may run slow.
     this.drift = 1 + (2 * driftPpm) / 1_000_000;
     for (let node = 0; node < view.nodeCount; node += 1) {
@@ -124,18 +121,6 @@ export class BalancerRouting {
   }
 
   /**
-   * Checks that the balancer has marked up each node that has been reachable with a lease for long enough to
-   * pass its health checks.
-   */
-  wake(): void {
-    const { now } = this.view;
-    this.alarms.ring((node) => {
-      if ((this.certain[node]?.availableFor(now) ?? 0) >= this.reachBound) this.checkMarkedUp(node);
-      else this.scheduleCheck(node);
-    });
-  }
-
-  /**
    * Reports a violation if the balancer marks a server down that has been reachable with a lease for long
    * enough to pass its health checks.
    */
@@ -152,10 +137,19 @@ export class BalancerRouting {
   }
 
   private scheduleCheck(node: number): void {
-    const { now } = this.view;
-    if (this.certain[node]?.isAvailable(now) !== true || this.alarms.isSet(node)) return;
-    const left = this.reachBound - (this.certain[node]?.availableFor(now) ?? 0);
-    if (left >= 0) this.alarms.set(node, now + left);
+    if (!this.waits.has(node) && this.timeLeft(node) >= 0) this.waits.start(this.expectMarkedUp(node), node);
+  }
+
+  /** Returns the time until a node has been reachable with a lease for long enough to pass its health checks, or NaN if it is not now. */
+  private timeLeft(node: number): Micros {
+    const [certain, { now }] = [this.certain[node], this.view];
+    return certain?.isAvailable(now) === true ? this.reachBound - certain.availableFor(now) : NaN;
+  }
+
+  private *expectMarkedUp(node: number): Wait {
+    do yield this.view.now + this.timeLeft(node);
+    while (this.timeLeft(node) > 0);
+    if (this.timeLeft(node) <= 0) this.checkMarkedUp(node);
   }
 
   private checkMarkedUp(node: number): void {

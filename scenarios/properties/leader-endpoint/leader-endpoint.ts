@@ -193,10 +193,6 @@ class LeaderEndpointMonitor implements ClusterMonitor {
     this.routing?.refresh();
   }
 
-  onWake(): void {
-    this.routing?.wake();
-  }
-
   onEnd(): void {
     this.clientWait.end();
     this.failover.end();

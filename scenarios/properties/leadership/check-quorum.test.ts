@@ -9,9 +9,9 @@ testCases(
   (s, bench) => {
     const checker = new CheckQuorum(s.context, bench.world, bench.report);
     checker.onElection(0);
-    bench.runUntil(s.movedBackAt, () => checker.wake());
+    bench.runUntil(s.movedBackAt);
     checker.onContactMovedBack(0);
-    bench.runUntil(SECOND, () => checker.wake());
+    bench.runUntil(SECOND);
   },
   [
     ['at 250002: leader-steps-down', {}],

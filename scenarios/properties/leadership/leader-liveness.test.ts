@@ -18,11 +18,10 @@ testCases(
   (s, bench) => {
     const checker = new LeaderLiveness(s.context, bench.world, bench.report, bench.connectivity);
     checker.restart();
-    bench.runUntil(4_000, () => checker.wake());
+    bench.runUntil(4_000);
     bench.world.node(0).state = s.leader;
     if (checker.isWaiting) checker.check();
-    bench.runUntil(9 * SECOND, () => checker.wake());
-    checker.wake();
+    bench.runUntil(9 * SECOND);
   },
   [
     [

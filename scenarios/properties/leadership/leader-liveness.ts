@@ -6,6 +6,8 @@ import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts'
 import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../tracking/log-reading.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
 import { hasWorkingMajority } from '../availability/majority.ts';
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 
 /**
  * Checks leader-returns: within a bound after the last change of the conditions, some leader holds a lease,
@@ -33,26 +35,13 @@ export class LeaderLiveness {
    * one is worth measuring.
    */
   private hasWaited = false;
-  /**
-   * Whether `deadline` has yet to be evaluated. It stays true when a leader is found, because the property
-   * counts as exercised only at the deadline. `restart` schedules a wake-up for `since`, and `wake` then
-   * schedules the one for the deadline.
-   */
-  private isDeadlinePending = false;
-  /** The true time by which the cluster must have a leader. */
-  private deadline = 0;
-  /** The last time for which a wake-up was scheduled. */
-  private scheduledFor = -1;
-  /**
-   * The index up to which a majority had the leader's log when the deadline for a leader last expired. The
-   * deadline is extended only if this index has grown.
-   */
-  private replicated = 0;
+  private readonly waits: Waits;
 
   constructor(context: ClusterContext, view: View, report: Reporter, connectivity: Connectivity) {
     this.view = view;
     this.report = report;
     this.connectivity = connectivity;
+    this.waits = new Waits(view, report, connectivity);
     this.bound = leaderReturnsWithin(context);
     this.perEntry = entryWithin(context);
     const exemptions = livenessExemptions(context);
@@ -70,11 +59,7 @@ export class LeaderLiveness {
     this.since = Math.max(this.view.now, this.connectivity.clearFrom);
     this.hasLeader = false;
     this.hasWaited = false;
-    this.replicated = 0;
-    this.deadline = this.since + this.bound;
-    // Check once at the start, because the monitor is not called for steps that change nothing relevant.
-    this.report.wakeAt(this.since);
-    this.isDeadlinePending = true;
+    this.waits.start(this.expectLeader(this.since), 0);
   }
 
   /**
@@ -101,24 +86,18 @@ export class LeaderLiveness {
       this.report.measure('leaderReturnsMs', Math.round((this.view.now - this.since) / 1000));
   }
 
-  /**
-   * Checks for a leader, and reports a violation of leader-returns if the deadline has passed without one.
-   */
-  wake(): void {
-    if (!this.isDeadlinePending) return;
-    if (!this.hasLeader) this.check();
-    if (this.view.now < this.deadline) {
-      this.wakeWhenDue();
-      return;
-    }
-    this.isDeadlinePending = false;
-    if (!hasWorkingMajority(this.view, this.connectivity, this.since)) return;
-    const backlog = this.hasLeader ? 0 : this.replicatedBacklog();
-    if (backlog > 0) {
-      this.isDeadlinePending = true;
-      this.deadline = this.view.now + Math.min(this.bound, backlog * this.perEntry);
-      this.wakeWhenDue();
-      return;
+  private *expectLeader(since: Micros): Wait {
+    // Check at the start too, because the monitor is not called for steps that change nothing relevant.
+    yield since;
+    if (this.isWaiting) this.check();
+    for (let time = this.bound, replicated = 0; time > 0;) {
+      yield this.view.now + time;
+      if (this.isWaiting) this.check();
+      if (!hasWorkingMajority(this.view, this.connectivity, since)) return;
+      const backlog = this.hasLeader ? null : this.backlogOfLeader();
+      if (backlog === null || backlog.replicated <= replicated) break;
+      replicated = backlog.replicated;
+      time = Math.min(this.bound, backlog.left * this.perEntry);
     }
     this.report.exercise('leader-returns');
     if (this.hasLeader) return;
@@ -131,12 +110,6 @@ export class LeaderLiveness {
     });
   }
 
-  private wakeWhenDue(): void {
-    if (this.scheduledFor === this.deadline) return;
-    this.scheduledFor = this.deadline;
-    this.report.wakeAt(this.deadline);
-  }
-
   private hasWorkingLeader(): boolean {
     const { view } = this;
     for (let node = 0; node < view.nodeCount; node += 1) {
@@ -147,21 +120,15 @@ export class LeaderLiveness {
     return false;
   }
 
-  /**
-   * Returns how many entries of earlier terms a majority still lacks. Returns 0 if no leader is replicating
-   * such entries, or if it has made no progress since the last call.
-   */
-  private replicatedBacklog(): number {
-    const before = this.replicated;
+  /** Returns up to which index a majority has a leader's entries of earlier terms, and how many it still lacks. */
+  private backlogOfLeader(): { readonly replicated: number; readonly left: number } | null {
     for (let node = 0; node < this.view.nodeCount; node += 1) {
       const state = asMember(this.view.state(node));
       if (state?.role.kind !== 'leader' || this.view.localClock(node) >= leaseUntil(state)) continue;
       const replicated = inheritedBacklog(state);
-      if (replicated === null || replicated <= before) return 0;
-      this.replicated = replicated;
-      return state.role.firstIndex - replicated;
+      return replicated === null ? null : { replicated, left: state.role.firstIndex - replicated };
     }
-    return 0;
+    return null;
   }
 
   /**

@@ -302,7 +302,7 @@ describe('the property leader-forgotten', () => {
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('leader-forgotten')).toBe(1);
     b.world.node(2).paused = false;
-    b.pass(heartbeatTimeout);
+    b.conditions().pass(0);
     expect(b.violated).toEqual(['leader-forgotten']);
   });
 });
@@ -336,7 +336,7 @@ describe('the property transfer-ends', () => {
     expect(b.violated).toEqual([]);
     expect(paused.violated).toEqual([]);
     paused.world.node(0).paused = false;
-    paused.pass(options.electionTimeout);
+    paused.conditions().pass(0);
     expect(paused.violated).toEqual(['transfer-ends']);
   });
 

@@ -208,14 +208,6 @@ class LeadershipMonitor implements ClusterMonitor {
     this.backlog.onDeliver(from, to, sentAt);
   }
 
-  onSaving(node: number): void {
-    this.forgottenLeader.onSaving(node);
-  }
-
-  onDurable(node: number): void {
-    this.forgottenLeader.onDurable(node);
-  }
-
   onRequest(_node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind === 'http' && isLeaderEndpoint(body)) this.leaderChecks.add(id);
   }
@@ -241,17 +233,6 @@ class LeadershipMonitor implements ClusterMonitor {
   onConditions(): void {
     this.liveness.restart();
     this.checkLeases();
-  }
-
-  /**
-   * The checkers share one reporter, and a wake-up does not say which of them scheduled it. Each checker that
-   * schedules wake-ups must be called here, and must test for itself whether its time has come.
-   */
-  onWake(): void {
-    this.liveness.wake();
-    this.transfers.wake();
-    this.checkQuorum.wake();
-    this.forgottenLeader.wake();
   }
 
   onEnd(): void {

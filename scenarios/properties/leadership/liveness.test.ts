@@ -388,7 +388,7 @@ describe('the property leader-steps-down', () => {
     b.pass(3 * patience);
     expect(late(b)).toBe(false);
     b.world.node(0).savingSince = -1;
-    b.pass(heartbeatInterval + 3);
+    b.conditions().pass(0);
     expect(late(b)).toBe(true);
   });
 

@@ -151,6 +151,10 @@ export class ClusterRouter implements ClusterMonitor {
     for (const { view, hooks } of this.scopes) if (view.sees(node)) hooks.timer(node, timer);
   }
 
+  onTimerSet(node: number, timer: number, min: Micros, max: Micros): void {
+    for (const { view, hooks } of this.scopes) if (view.sees(node)) hooks.timerSet(node, timer, min, max);
+  }
+
   onLost(from: number, to: number): void {
     for (const { hooks } of this.scopes) hooks.lost(from, to);
   }

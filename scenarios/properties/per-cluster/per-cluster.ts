@@ -1,6 +1,5 @@
 import { formatList } from '../../../sim/format/text/enumeration.ts';
-import { WakeList } from '../../../sim/checks/property/wake-list.ts';
-import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
+import type { ClusterContext, ClusterFamily, Reporter } from '../cluster.ts';
 import { ClusterRouter } from './cluster-router.ts';
 import type { Scope } from './scope.ts';
 
@@ -19,27 +18,19 @@ export function perCluster(
     ...family,
     monitor(view, report, selected) {
       const router = ClusterRouter.of(view);
-      const monitors: ClusterMonitor[] = [];
-      // A wake-up must reach only the monitor that has requested it.
-      const wakes = new WakeList();
       router.register((scope) => {
-        const position = monitors.length;
         const reporter: Reporter = {
           ...report,
           violate(property, violation) {
             report.violate(property, { ...violation, message: `${introduction(scope)}${violation.message}` });
           },
-          wakeAt(at) {
-            wakes.add(Math.max(at, view.now), position);
-            report.wakeAt(at);
-          },
+          wakeAt: (at, check = () => monitor.onWake?.()) => report.wakeAt(at, check),
         };
         const own = scope.isFirst ? family : create({ ...context, isLaterCluster: true });
         const monitor = own.monitor(scope.view, reporter, selected);
-        monitors.push(monitor);
         scope.hooks.attach(monitor);
       });
-      return { parts: [router], onWake: () => monitors[wakes.pop()]?.onWake?.() };
+      return { parts: [router] };
     },
   };
 }

@@ -37,11 +37,11 @@ testCases(
     world.holdUp(0, 3, s.heldUntil);
     for (const each of [bench.connectivity, monitor]) each.onConditions?.();
     for (const { at, state, transfers } of s.steps) {
-      bench.runUntil(at, () => monitor.onWake?.());
+      bench.runUntil(at);
       world.node(0).state = state;
       if (transfers) monitor.onSend?.(0, 1, partial({ kind: 'timeout-now', term: s.transferTerm }));
     }
-    bench.runUntil(s.endAt, () => monitor.onWake?.());
+    bench.runUntil(s.endAt);
     monitor.onEnd?.();
   },
   [

@@ -135,7 +135,7 @@ class RecoveryMonitor implements ClusterMonitor {
     this.parts = [this.connectivity, this.unserved.requests];
     this.nextCheckAt = this.from;
     this.quietUntil = (context.acceptance?.from ?? Infinity) - 1;
-    if (this.isChecked) report.wakeAt(this.from);
+    if (this.isChecked) report.wakeAt(this.from, () => this.sample());
   }
 
   /** Checks soon after an operation, because with random message loss the cluster may be settled only briefly. */
@@ -164,7 +164,7 @@ class RecoveryMonitor implements ClusterMonitor {
     this.unserved.due = this.due;
   }
 
-  onWake(): void {
+  private sample(): void {
     const { now } = this.view;
     // An earlier check has replaced this wake-up.
     if (now < this.nextCheckAt) return;
@@ -187,7 +187,7 @@ class RecoveryMonitor implements ClusterMonitor {
   private checkBy(at: number): void {
     if (at >= this.nextCheckAt) return;
     this.nextCheckAt = at;
-    this.report.wakeAt(at);
+    this.report.wakeAt(at, () => this.sample());
   }
 
   onEnd(): void {

@@ -30,7 +30,7 @@ testCases(
       monitor.onRequest?.(s.client, id, partial({ kind: 'operation', op: s.op }), -1, 0);
     for (const kind of ['evicted', ...times(s.leaders, 'leadership-gained')])
       monitor.onNote?.(0, partial({ kind }));
-    bench.runUntil(s.now + s.wait, () => monitor.onWake?.());
+    bench.runUntil(s.now + s.wait);
     monitor.onConditions?.();
     for (const [id, reason] of s.outcomes.entries())
       monitor.onRespond?.(4, id, partial({ kind: 'outcome', ...(reason === null ? {} : { reason }) }), -1);
@@ -94,9 +94,9 @@ testCases(
     monitor.onConditions?.();
     for (const id of [1, 2, 3, 4])
       monitor.onRequest?.(4, id, partial({ kind: 'operation', op: 'get' }), -1, 0);
-    bench.runUntil(2 * SECOND, () => monitor.onWake?.());
+    bench.runUntil(2 * SECOND);
     bench.world.node(1).state = follower(1, imageOf(1));
-    bench.runUntil(s.endAt, () => monitor.onWake?.());
+    bench.runUntil(s.endAt);
     monitor.onEnd?.();
   },
   [

@@ -139,7 +139,7 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
       context.balancer?.check === 'tcp'
         ? null
         : new ServedShare();
-    if (this.isChecked) report.wakeAt(0);
+    if (this.isChecked) report.wakeAt(0, () => this.sample());
   }
 
   /** The number of pending reads and writes. */
@@ -190,14 +190,14 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
    * Restarts the waiting time while no majority runs, because a bootstrap or the replacement of a majority
    * has no time limit.
    */
-  onWake(): void {
+  private sample(): void {
     this.accumulate();
     this.diagnosis.sample();
     if (!this.canServe()) {
       this.restart();
       this.clearSince = Math.max(this.undisturbed.from, this.view.now);
     }
-    this.report.wakeAt(this.view.now + SECOND);
+    this.report.wakeAt(this.view.now + SECOND, () => this.sample());
   }
 
   onEnd(): void {

@@ -120,7 +120,7 @@ export class AgreedRecords {
       leader < 0 ? 0 : majorityResendTimeOf(view, leader, this.options, (node) => this.follows(node));
     if (by === this.majorityResentBy) return;
     this.majorityResentBy = by;
-    this.report.wakeAt(Math.max(view.now, by + 2 * this.round));
+    this.checkAt(Math.max(view.now, by + 2 * this.round));
   }
 
   private reachesMajority(leader: number): boolean {
@@ -135,7 +135,7 @@ export class AgreedRecords {
   }
 
   private checkAt(time: Micros): void {
-    if (time !== this.lastScheduled) this.report.wakeAt(time);
+    if (this.isBoundChecked && time !== this.lastScheduled) this.report.wakeAt(time, () => this.checkDue());
     this.lastScheduled = time;
   }
 
@@ -159,20 +159,19 @@ export class AgreedRecords {
     if (!this.view.isUp(a) || !this.view.isUp(leader)) return;
     const by = resendTimeOf(this.view, leader, a, this.options);
     this.resentBy[a] = by;
-    if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);
+    if (by + this.round > this.view.now + this.bound) this.checkAt(by + this.round);
   }
 
   /** Records that a leader has started or ended a leadership transfer. */
   onTransfer(node: number, isTransferring: boolean): void {
     this.writesSince[node] = isTransferring ? Infinity : this.view.now;
-    if (!isTransferring) this.report.wakeAt(this.view.now + this.bound);
+    if (!isTransferring) this.checkAt(this.view.now + this.bound);
   }
 
   /**
    * Checks the replicated status record of each pair of observer and subject whose deadline has just passed.
    */
-  wake(): void {
-    if (!this.isBoundChecked) return;
+  private checkDue(): void {
     this.rows.refresh();
     const { nodeCount, now } = this.view;
     for (let a = 0; a < nodeCount; a += 1) {

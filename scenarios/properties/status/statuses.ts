@@ -193,11 +193,6 @@ class StatusesMonitor implements ClusterMonitor {
     this.sync.onSend(from, to, payload);
   }
 
-  onWake(): void {
-    this.observer.wake();
-    this.records.wake();
-  }
-
   /** Follows transfers and changes of the voters, and checks newly applied records. */
   private onRaftChange(node: number, was: ControllerState, now: ControllerState): void {
     const before = was.raft;

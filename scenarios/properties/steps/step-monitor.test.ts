@@ -101,7 +101,8 @@ describe('the steps that a rule receives', () => {
 
   /** Returns a monitor whose only rule records a part of each step, and rejects the step. */
   function recording(read: (step: RaftStep) => unknown, fields: object = {}) {
-    const { world, report } = new Bench();
+    const bench = new Bench();
+    const { world, report } = bench;
     const seen: unknown[] = [];
     const details: unknown[] = [];
     const check = (step: RaftStep): string => `fails check ${seen.push(read(step))}`;
@@ -112,10 +113,10 @@ describe('the steps that a rule receives', () => {
     });
     const take: StepMonitor['onStep'] = (...step) => {
       monitor.onStep(...step);
-      monitor.onWake();
+      bench.runUntil(world.now);
       world.events += 1;
     };
-    return { world, monitor, take, seen, details };
+    return { bench, world, monitor, take, seen, details };
   }
 
   it('show the timers that they have set', () => {
@@ -130,14 +131,14 @@ describe('the steps that a rule receives', () => {
   });
 
   it("are dated to their first save, and unaffected by other nodes' saves and crashes", () => {
-    const { world, monitor, seen } = recording(({ now }) => now);
+    const { bench, world, monitor, seen } = recording(({ now }) => now);
     for (const node of [0, 0, 4]) {
       monitor.onSaving(node);
       world.now += 5;
     }
     monitor.onStep(0, FOLLOWER, FOLLOWER, ELECTION);
     for (const node of [1, 4]) monitor.onStop(node);
-    monitor.onWake();
+    bench.runUntil(world.now);
     expect(seen).toEqual([0]);
   });
 

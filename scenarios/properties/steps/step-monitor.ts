@@ -211,7 +211,7 @@ export class StepMonitor implements ClusterMonitor {
     this.released = step;
     if (this.wakesAt === view.now) return;
     this.wakesAt = view.now;
-    this.report.wakeAt(view.now);
+    this.report.wakeAt(view.now, () => this.onInstantEnd());
   }
 
   onSaving(node: number): void {
@@ -248,7 +248,7 @@ export class StepMonitor implements ClusterMonitor {
     for (const step of this.steps) if (step !== undefined) step.repeats.fill(0);
   }
 
-  onWake(): void {
+  private onInstantEnd(): void {
     this.wakesAt = -1;
     this.checkReleased();
   }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Micros } from '../../../sim/index.ts';
+import { WakeList } from '../../../sim/checks/property/wake-list.ts';
 import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
@@ -41,16 +42,14 @@ export class Bench {
   readonly lines: string[] = [];
   readonly connectivity: Connectivity;
   readonly checkers: Checkers;
-  private readonly wakes: Micros[] = [];
+  private readonly wakes = new WakeList<() => void>();
   readonly report: Reporter = {
     exercise: () => undefined,
     violate: (property, { message, expected, seen, others = [] }) =>
       this.log(`${property}: ${message} Expected ${expected}; seen ${seen} [${others.join()}]`),
     measure: (name, value) => this.log(`${name} = ${value};`),
     share: (name, right, n) => this.log(`${name} = ${right}/${n};`),
-    wakeAt: (at) => {
-      this.wakes.push(Math.max(at, this.world.now));
-    },
+    wakeAt: (at, check = () => undefined) => this.wakes.add(Math.max(at, this.world.now), check),
   };
 
   /** Creates the world, whose conditions have held since time 0. */
@@ -83,7 +82,8 @@ export class Bench {
         this.log(property);
     };
     const monitor = family.monitor(this.world, { ...this.report, exercise }, new Set());
-    const all = [...(monitor.parts ?? []).filter((part) => part !== this.connectivity), monitor];
+    const parts = (monitor.parts ?? []).filter((part) => part !== this.connectivity);
+    const all = [this.connectivity.time, ...parts, monitor];
     return new Proxy(monitor, {
       get:
         (_monitor, hook) =>
@@ -106,12 +106,17 @@ export class Bench {
       reference.apply(at + 2, entry);
   }
 
-  /** Advances time, and calls `wake` at each time that the checker has requested. */
-  runUntil(until: Micros, wake: () => void): void {
-    for (let next = Math.min(...this.wakes); next <= until; next = Math.min(...this.wakes)) {
-      this.wakes.splice(this.wakes.indexOf(next), 1);
-      this.world.now = next;
-      wake();
+  /** Ends a node's pause or save. */
+  release(node: number): void {
+    Object.assign(this.world.node(node), { paused: false, savingSince: -1 });
+    this.connectivity.time.onConditions();
+  }
+
+  /** Advances time, and runs the checks that become due. */
+  runUntil(until: Micros): void {
+    while (this.wakes.next <= until) {
+      this.world.now = this.wakes.next;
+      this.wakes.pop()();
     }
     this.world.now = until;
   }

@@ -22,7 +22,7 @@ export class MonitorFixture {
   readonly excused: string[] = [];
   readonly violations: { readonly property: string; readonly detail: ViolationDetail }[] = [];
   private readonly monitor: ClusterMonitor;
-  private readonly wakes: number[] = [];
+  private readonly wakes: { readonly at: Micros; readonly check?: (() => void) | undefined }[] = [];
   private readonly ignored = new Set<string>();
   private requests = 0;
   /** Whether the monitor is being woken at a later time than that of the last input, so that only a deadline can be violated. */
@@ -69,8 +69,8 @@ export class MonitorFixture {
           const before = this.shared.get(name) ?? { right: 0, n: 0 };
           this.shared.set(name, { right: before.right + right, n: before.n + n });
         },
-        wakeAt: (at) => {
-          this.wakes.push(Math.max(at, this.world.now));
+        wakeAt: (at, wake) => {
+          this.wakes.push({ at: Math.max(at, this.world.now), check: wake });
         },
       },
       known,
@@ -240,13 +240,13 @@ export class MonitorFixture {
     const from = this.world.now;
     const until = from + micros;
     for (;;) {
-      this.wakes.sort((a, b) => a - b);
+      this.wakes.sort((a, b) => a.at - b.at);
       const next = this.wakes[0];
-      if (next === undefined || next > until) break;
+      if (next === undefined || next.at > until) break;
       this.wakes.shift();
-      this.world.now = next;
-      this.hasWaited = next > from;
-      this.monitor.onWake?.();
+      this.world.now = next.at;
+      this.hasWaited = next.at > from;
+      next.check?.();
       this.hasWaited = false;
     }
     this.world.now = until;

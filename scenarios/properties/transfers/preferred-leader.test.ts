@@ -105,12 +105,10 @@ testCases(
       preferredLeader(s.context, partial({ preference: { preferredLeaderDelay: DELAY } })),
     );
     for (const node of [1, 0]) monitor.onStep?.(node, undefined, partial(bench.world.state(node)), null);
-    bench.runUntil(2 * SECOND, () => monitor.onWake?.());
+    bench.runUntil(2 * SECOND);
     monitor.onStep?.(0, s.ctrl1.state, patched(s.ctrl1.state, s.step), null);
     monitor.onNote?.(0, partial({ kind: s.note, to: 1 }));
-    bench.runUntil(20 * SECOND, () => {
-      if (bench.lines.length === 0) monitor.onWake?.();
-    });
+    for (let at = 3; at <= 20 && bench.lines.length === 0; at += 1) bench.runUntil(at * SECOND);
   },
   [
     ['at 7000000: preferred-leads: ctrl1 has led for 6000000 µs', {}],

@@ -10,7 +10,7 @@ import { leadersAreSteady, isLivenessChecked } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { lastIndexOf, memberOf } from '../tracking/log-reading.ts';
 import { Connectivity } from '../availability/connectivity.ts';
-import { wakeUpScheduler } from '../tracking/alarms.ts';
+import { Waits } from '../time/waits.ts';
 import { declared } from '../declaration.ts';
 import { Leaders } from '../tracking/leaders.ts';
 import type { Leadership } from '../tracking/leaders.ts';
@@ -124,7 +124,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
    * the older value, so that entries in flight do not count as lag.
    */
   private readonly commits: (readonly [latest: number, before: number])[] = [];
-  private readonly scheduleCheck: () => void;
+  private readonly waits: Waits;
+  private isPolling = false;
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
@@ -136,7 +137,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     this.electionTimeout = context.options.electionTimeout;
     // A leader whose lease has gaps cannot decide on a transfer, so the bound needs steady leaders.
     this.isChecked = isLivenessChecked(context) && leadersAreSteady(context);
-    this.scheduleCheck = wakeUpScheduler(view, report, CHECK_INTERVAL);
+    this.waits = new Waits(view, report, this.connectivity);
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.attemptedAt.push(0);
       this.attemptedLocal.push(-Infinity);
@@ -148,7 +149,6 @@ class PreferredLeaderMonitor implements ClusterMonitor {
 
   onConditions(): void {
     this.changedAt = this.view.now;
-    for (let node = 0; node < this.preferred.length; node += 1) this.scheduleIfNeeded(node);
   }
 
   onStop(node: number): void {
@@ -160,6 +160,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     const now = asController(after);
     if (now === undefined) return;
     if (before === undefined) {
+      if (this.isChecked && now.fixed.settings.preferredLeader && !this.isPolling) this.startPolling();
       this.preferred[node] = now.fixed.settings.preferredLeader;
       this.advertised[node] = advertisementOf(now.fixed.settings);
     }
@@ -170,7 +171,6 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     // waits for another.
     const hasNewMembers = asController(before)?.raft.configuration.members !== now.raft.configuration.members;
     if (hasNewMembers) this.membersSince[node] = view.now;
-    if (hasNewMembers || leadership.since === view.now) this.scheduleIfNeeded(node);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
@@ -198,7 +198,6 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     else if (led < this.delay)
       this.violate(node, note.to, `after leading for only ${led} µs`, `at least ${this.delay} µs as leader`);
     this.checkBackoff(node, note.to);
-    this.scheduleIfNeeded(node);
   }
 
   /**
@@ -219,8 +218,11 @@ class PreferredLeaderMonitor implements ClusterMonitor {
       this.violate(node, to, `${since} µs after its last attempt`, `at least ${minWait} µs after it`);
   }
 
-  onWake(): void {
-    for (let node = 0; node < this.preferred.length; node += 1) this.check(node);
+  private startPolling(): void {
+    this.isPolling = true;
+    this.waits.every(CHECK_INTERVAL, () => {
+      for (let node = 0; node < this.preferred.length; node += 1) this.check(node);
+    });
   }
 
   /**
@@ -255,12 +257,6 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     );
   }
 
-  private scheduleIfNeeded(node: number): void {
-    const leadership = this.leaders.leadership(node);
-    if (!this.isChecked || leadership === undefined || this.preferred[node] === true) return;
-    if (this.preferred.includes(true)) this.scheduleCheck();
-  }
-
   /**
    * Reports a violation of preferred-leads if this node leads without being preferred, although a preferred
    * voter has been connected to it and caught up for the whole time that {@link boundOf} allows.
@@ -269,7 +265,6 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     const { view } = this;
     const leadership = this.leaders.leadership(node);
     if (leadership === undefined || this.preferred[node] === true) return;
-    this.scheduleIfNeeded(node);
     const state = asController(view.state(node));
     if (state === undefined) return;
     const unchanged = this.since(node, leadership);

@@ -6,10 +6,17 @@ import { TransferDeadline } from './transfer-deadline.ts';
 const transferring = patched(LEADING, { 'role.transfer': { request: 0, target: 1, announced: false } });
 const announced = { 'first.role.transfer.announced': true };
 
-// An election timeout, four saves and 10 ms of slack take 214 ms. The second step comes 7 µs after the first.
+// An election timeout takes 200 ms. The second step comes 7 µs after the first.
 testCases(
   'reports a transfer as soon as it should have ended',
-  { first: transferring, second: transferring, later: {}, answered: 0, isLoggedAgain: false },
+  {
+    first: transferring,
+    second: transferring,
+    later: {},
+    answered: 0,
+    isLoggedAgain: false,
+    hasStopped: false,
+  },
   (s, bench) => {
     const { world } = bench;
     const checker = new TransferDeadline(s.context, world, bench.report);
@@ -20,37 +27,38 @@ testCases(
     if (s.isLoggedAgain) checker.onTransferLogged(0);
     checker.onResponse(s.answered);
     Object.assign(world.node(0), { state: s.second }, s.later);
-    bench.runUntil(220_000, () => checker.wake());
-    Object.assign(world.node(0), { paused: false, savingSince: -1 });
-    bench.runUntil(SECOND, () => checker.wake());
+    if (s.hasStopped) bench.connectivity.time.onStop(0);
+    bench.runUntil(220_000);
+    bench.release(0);
+    bench.runUntil(SECOND);
   },
   [
     [
-      'at 214000: transfer-ends: ctrl1 has still not ended',
+      'at 200002: transfer-ends: ctrl1 has still not ended',
       {},
       { 'second.role.transfer.announced': true },
       { ...announced, 'second.role.transfer.announced': true },
       { 'second.role.kind': 'follower' },
     ],
     [
-      'at 214000: transfer-ends: ctrl1 has not responded',
+      'at 200002: transfer-ends: ctrl1 has not responded',
       { second: LEADING, answered: 5, isLoggedAgain: true },
     ],
     [
-      'at 214007:',
+      'at 200009:',
       { isLoggedAgain: true },
       { 'later.offset': -7 },
       { 'second.role.transfer.target': 2 },
       { 'second.role.transfer.request': 2 },
     ],
-    ['at 228000:', { 'later.paused': true }, { 'later.savingSince': 0 }],
+    ['at 220000:', { 'later.paused': true }, { 'later.savingSince': 0 }],
     ['with no transfer', { ...announced, second: LEADING }],
     [['with another transfer', 'the transfer, not announced'], announced],
     [
       SILENT,
       { second: LEADING },
       { second: LEADING, 'first.role.transfer.request': -1 },
-      { 'later.starts': 2 },
+      { hasStopped: true },
       { 'later.state': undefined },
       { ...announced, 'second.role.kind': 'candidate' },
     ],

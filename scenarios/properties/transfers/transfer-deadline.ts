@@ -1,34 +1,17 @@
 import { isInternal } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { asController, asMember } from '../../nodes/raft-cluster/types.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { Connectivity } from '../availability/connectivity.ts';
+import { transferWithin } from '../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-
-/** A leadership transfer whose deadline has not been checked yet. */
-interface PendingTransfer {
-  readonly node: number;
-  /** The node's number of starts when the transfer began, which reveals a later restart. */
-  readonly start: number;
-  readonly term: number;
-  /**
-   * The sequence number among the node's transfers. A transfer that a leader starts by itself has no request
-   * id to identify it.
-   */
-  readonly serial: number;
-  /** The id of the request for the transfer, or -1. */
-  readonly request: number;
-  /** The true time at which the transfer began. */
-  beganAt: number;
-  /** The local time by which the transfer must have ended. */
-  deadline: number;
-  /** The true time at which the deadline is checked. */
-  due: number;
-}
+import { Waits } from '../time/waits.ts';
+import type { Wait } from '../time/waits.ts';
 
 /**
  * Checks transfer-ends: within an election timeout by its own clock, a member that has started a leadership
  * transfer has completed or abandoned it, and has responded to the requester. The deadline matters because
- * writes are rejected during a transfer. A member is exempt while it is paused or waits for its disk, and
- * after it has stopped.
+ * writes are rejected during a transfer.
  *
  * After TimeoutNow there may be another leader, so a leader that has sent it must never abandon the transfer
  * and keep leading.
@@ -36,27 +19,20 @@ interface PendingTransfer {
 export class TransferDeadline {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly timeout: number;
-  /** The true time, in microseconds, from a deadline to its check, and between checks of an exempt node. */
-  private readonly slack: number;
-  /**
-   * A transfer stays here until it is due, even if it has ended. `wake` removes it before `check`, so it is
-   * checked again only if `scheduleCheck` puts it back.
-   */
-  private open: PendingTransfer[] = [];
-  /** By node: the number of transfers that it has started. */
-  private readonly transferCounts: number[] = [];
-  /** By node: the start and the deadline of the last transfer that it has logged. */
-  private readonly latest: (Pick<PendingTransfer, 'beganAt' | 'deadline'> | undefined)[] = [];
+  private readonly timeout: Micros;
+  private readonly waits: Waits;
+  /** By node: its latest transfer, in the state in which that began. */
+  private readonly latest: Transfer[] = [];
+  /** By node: the local time at which it has last logged the start of a transfer. */
+  private readonly loggedAt: Micros[] = [];
   /** The ids of the transfer requests that have no response yet. */
   private readonly pendingRequests = new Set<number>();
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    this.timeout = context.options.electionTimeout;
-    // The timer may have to wait for saves.
-    this.slack = 10_000 + 4 * context.profile.disk.latency[1];
+    this.timeout = transferWithin(context.options);
+    this.waits = new Waits(view, report, Connectivity.of(context, view));
   }
 
   /** Handles a change of a leader's transfer state, and starts the deadline of a new transfer. */
@@ -66,38 +42,14 @@ export class TransferDeadline {
     const isSameTransfer = before !== null && transfer !== null && isSame(before, transfer);
     if (!isSameTransfer) this.checkAbandonment(node, was, now);
     if (transfer === null || isSameTransfer) return;
-    const { view } = this;
-    const deadline = view.localClock(node) + this.timeout;
-    const due = this.dueAt(node, deadline);
-    const serial = (this.transferCounts[node] ?? 0) + 1;
-    this.transferCounts[node] = serial;
-    const { request } = transfer;
-    if (request >= 0 && !isInternal(request)) this.pendingRequests.add(request);
-    const term = now.durable.term;
-    this.open.push({
-      node,
-      start: view.starts(node),
-      term,
-      serial,
-      request,
-      beganAt: view.now,
-      deadline,
-      due,
-    });
-    this.report.wakeAt(due);
+    this.latest[node] = transfer;
+    if (transfer.request >= 0 && !isInternal(transfer.request)) this.pendingRequests.add(transfer.request);
+    this.waits.start(this.expectEnd(node, transfer, now.durable.term));
   }
 
   /** Records that a leader has logged the start of a transfer. */
   onTransferLogged(node: number): void {
-    this.latest[node] = { beganAt: this.view.now, deadline: this.view.localClock(node) + this.timeout };
-  }
-
-  /**
-   * Returns the true time at which to check a local deadline, assuming that the node's clock keeps its
-   * current rate.
-   */
-  private dueAt(node: number, deadline: number): number {
-    return this.view.trueTimeOf(node, deadline) + this.slack;
+    this.loggedAt[node] = this.view.localClock(node);
   }
 
   /** Records the response to a request. */
@@ -120,67 +72,33 @@ export class TransferDeadline {
     });
   }
 
-  wake(): void {
-    if (this.open.length === 0) return;
-    const { now } = this.view;
-    const left = this.open;
-    this.open = [];
-    for (const each of left) {
-      if (each.due > now) {
-        this.open.push(each);
-        continue;
-      }
-      // The node's clock may have slowed down since the check was scheduled.
-      const due = this.dueAt(each.node, each.deadline);
-      if (due > now) this.scheduleCheck(each, due);
-      else this.check(each);
-    }
-  }
-
-  private scheduleCheck(each: PendingTransfer, due: number): void {
-    each.due = due;
-    this.open.push(each);
-    this.report.wakeAt(due);
-  }
-
-  /**
-   * Checks a transfer whose deadline has passed: it must have ended, and its requester must have a response.
-   */
-  private check(each: PendingTransfer): void {
-    const { view } = this;
-    const { node } = each;
-    const state = asMember(view.state(node));
+  /** After the timeout, the transfer must have ended, and its requester must have a response. */
+  private *expectEnd(node: number, begun: Transfer, term: number): Wait {
+    const { view, waits } = this;
+    const beganAt = view.localClock(node);
+    const ongoing = (): Transfer | null => {
+      const state = asMember(view.state(node));
+      return state !== undefined && this.latest[node] === begun ? transferOf(state) : null;
+    };
+    const since = yield* waits.untilOverdue(node, this.timeout, () => {
+      // A transfer can time out and start again in the same step, so that only the log shows the gap.
+      if (ongoing() !== null) return Math.max(beganAt, this.loggedAt[node] ?? 0);
+      const isOwed =
+        this.pendingRequests.has(begun.request) || awaitsEndedTransfer(asController(view.state(node)));
+      return isOwed ? beganAt : null;
+    });
     this.report.exercise('transfer-ends');
-    const isRequested = this.pendingRequests.has(each.request);
-    const isResponseOwed = isRequested || awaitsEndedTransfer(asController(view.state(node)));
-    if (state === undefined || view.starts(node) !== each.start) {
-      this.pendingRequests.delete(each.request);
-      return;
-    }
-    const transfer = transferOf(state);
-    const isOngoing = transfer !== null && this.transferCounts[node] === each.serial;
-    if (!isOngoing && !isResponseOwed) return;
-    const latest = this.latest[node];
-    if (isOngoing && latest !== undefined && latest.beganAt > each.beganAt) {
-      // The transfer timed out and started again in the same step, so no visible state shows the gap.
-      each.beganAt = latest.beganAt;
-      each.deadline = latest.deadline;
-      this.scheduleCheck(each, Math.max(view.now + 1, this.dueAt(node, latest.deadline)));
-      return;
-    }
-    if (view.isPaused(node) || view.savingSince(node) >= 0) {
-      this.scheduleCheck(each, view.now + this.slack);
-      return;
-    }
+    const [state, transfer] = [asMember(view.state(node)), ongoing()];
+    if (since === null || state === undefined) return;
     this.report.violate('transfer-ends', {
       node,
-      message: isOngoing
-        ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${each.term}.`
-        : `${view.name(node)} has not responded to the request for the transfer that it started in term ${each.term}.`,
+      message: transfer
+        ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${term}.`
+        : `${view.name(node)} has not responded to the request for the transfer that it started in term ${term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
-      since: each.beganAt,
-      ...(isRequested && { request: each.request }),
-      seen: `${isOngoing ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
+      since: waits.trueTimeOfPast(node, since),
+      ...(this.pendingRequests.has(begun.request) && { request: begun.request }),
+      seen: `${transfer ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
     });
   }
 }

@@ -182,8 +182,11 @@ export interface Reporter {
   onMeasure?(name: string, listener: (observation: Observation) => void): void;
   /** Returns what the monitors have recorded of a measure so far, or null if they have recorded nothing. */
   measured?(name: string): MeasuredSoFar | null;
-  /** Schedules {@link Monitor.onWake} at this true time, or now if it has passed. Several times can be pending. */
-  wakeAt(at: Micros): void;
+  /**
+   * Calls `check`, by default {@link Monitor.onWake}, after the events of this true time, or of the current one if it has
+   * passed. Several times can be pending.
+   */
+  wakeAt(at: Micros, check?: () => void): void;
   /** Ends the run without a violation, because the program of this node fails at every start. */
   neverStarts?(node: NodeIndex): void;
   /** Records that a check took place, but found nothing to inspect. That earns no tick, and is not vacuous either. */

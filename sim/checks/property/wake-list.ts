@@ -5,43 +5,43 @@ import { missing } from '../../primitives/values/missing.ts';
  * The times at which monitors have requested to be woken: a binary min-heap by time, with ties in insertion
  * order.
  */
-export class WakeList {
+export class WakeList<T> {
   /** Entry `i` of the heap is element `i` of these three arrays, which have the same length. */
   private readonly times: Micros[] = [];
   private readonly orders: number[] = [];
-  private readonly monitors: number[] = [];
+  private readonly items: T[] = [];
   private nextSequence = 0;
 
   /** The earliest requested time, or Infinity if there is none. */
   next: Micros = Infinity;
 
-  add(at: Micros, monitor: number): void {
+  add(at: Micros, item: T): void {
     let child = this.times.length;
     const order = this.nextSequence;
     this.nextSequence += 1;
     this.times.push(at);
     this.orders.push(order);
-    this.monitors.push(monitor);
+    this.items.push(item);
     while (child > 0) {
       const parent = (child - 1) >>> 1;
       if ((this.times[parent] ?? missing('entry')) <= at) break;
       this.move(parent, child);
       child = parent;
     }
-    this.put(child, at, order, monitor);
+    this.put(child, at, order, item);
     this.next = this.times[0] ?? missing('entry');
   }
 
   /**
-   * Removes the earliest wake-up, and returns the index of the monitor that requested it. The list must not
+   * Removes the earliest wake-up, and returns its item. The list must not
    * be empty.
    */
-  pop(): number {
-    const monitor = this.monitors[0];
+  pop(): T {
+    const item = this.items[0];
     const at = this.times.pop();
     const order = this.orders.pop();
-    const last = this.monitors.pop();
-    if (monitor === undefined || at === undefined || order === undefined || last === undefined) {
+    const last = this.items.pop();
+    if (item === undefined || at === undefined || order === undefined || last === undefined) {
       throw new Error('wake list: there is nothing to pop');
     }
     const size = this.times.length;
@@ -59,7 +59,7 @@ export class WakeList {
       this.put(parent, at, order, last);
     }
     this.next = this.times[0] ?? Infinity;
-    return monitor;
+    return item;
   }
 
   private isBefore(a: number, b: number): boolean {
@@ -75,13 +75,13 @@ export class WakeList {
       to,
       this.times[from] ?? missing('entry'),
       this.orders[from] ?? missing('entry'),
-      this.monitors[from] ?? missing('entry'),
+      this.items[from] ?? missing('entry'),
     );
   }
 
-  private put(at: number, time: Micros, order: number, monitor: number): void {
+  private put(at: number, time: Micros, order: number, item: T): void {
     this.times[at] = time;
     this.orders[at] = order;
-    this.monitors[at] = monitor;
+    this.items[at] = item;
   }
 }

@@ -51,15 +51,23 @@ export function expectWholeScreen(options: readonly string[], cwd = ROOT): numbe
     /^([^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/.exec(stdout) ?? [];
   expect(text, stdout).not.toBe('');
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-  const { faults = [], requests = [] } = parse(read('scenario.yaml')) as Record<
-    string,
-    unknown[] | undefined
-  >;
+  const {
+    faults = [],
+    requests = [],
+    cluster,
+  } = parse(read('scenario.yaml')) as {
+    faults?: unknown[];
+    requests?: unknown[];
+    cluster?: { starts?: unknown };
+  };
   const [header = '', ...lines] = read('shrunk/trace.jsonl').trimEnd().split('\n');
   const events = lines.map((line) => JSON.parse(line) as TraceEvent);
   // The file lists an operator's requests among its faults, whereas the plan has them among its requests.
   const { plan } = JSON.parse(header) as TraceHeader;
-  const items = faults.length + requests.length;
+  // The seed draws the starts of a cluster with the key `starts`, so the file does not list them.
+  const drawn =
+    cluster?.starts === undefined ? [] : plan.faults.filter(({ fault }) => fault.kind === 'start');
+  const items = faults.length + drawn.length + requests.length;
   // After the file's requests, the recovery or a property may send its own, and those can be steps too.
   const probes = events.filter(({ from }) => from === null).slice(items - plan.faults.length);
   const others = events.filter((event) => !probes.includes(event));

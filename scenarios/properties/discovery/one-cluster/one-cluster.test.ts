@@ -247,8 +247,7 @@ testCases(
         null,
       );
     monitor.onConditions?.();
-    bench.runUntil(60_000_000, () => monitor.onWake?.());
-    monitor.onWake?.();
+    bench.runUntil(60_000_000);
   },
   [
     [

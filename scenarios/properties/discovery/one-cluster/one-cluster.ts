@@ -1,6 +1,7 @@
 import { diskOf } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
+import type { Micros } from '../../../../sim/index.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
@@ -17,6 +18,8 @@ import { Connectivity } from '../../availability/connectivity.ts';
 import { lastIndexOf, memberOf } from '../../tracking/log-reading.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 import { declared } from '../../declaration.ts';
+import { Waits } from '../../time/waits.ts';
+import type { Wait } from '../../time/waits.ts';
 
 /** The properties that {@link oneCluster} checks. */
 const ONE_CLUSTER = declared({ tier: 'guarantee', subject: 'join-validation' }, [
@@ -83,24 +86,18 @@ class OneClusterMonitor implements ClusterMonitor {
   private readonly clusters = new Map<number, number>();
   /** The pairs `node/cluster` of each node and each cluster to which it has ever belonged. */
   private readonly memberships = new Set<string>();
-  /** The true time of the last change of a link, a clock or a node. */
-  private since = 0;
-  /**
-   * The start, in true time, of the last undisturbed period for which the monitor has checked that a cluster
-   * formed in time, or -1.
-   */
-  private checkedPeriod = -1;
+  private readonly waits: Waits;
   /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
   /** By node that was catching up at the last check: the end of its log then. */
   private readonly caughtUpTo = new Map<number, number>();
-  private nextCheckAt = 0;
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity, this.byOperators];
+    this.waits = new Waits(view, report, this.connectivity);
     this.isBootstrapping = controller.bootstrapExpect > 0;
     this.canHaveLeader = areTimeoutsSufficient(context);
     this.bound = RETRY_INTERVALS * controller.retry.max + leaderReturnsWithin(context);
@@ -109,8 +106,7 @@ class OneClusterMonitor implements ClusterMonitor {
   }
 
   onConditions(): void {
-    this.since = this.view.now;
-    if (this.isBootstrapping) this.report.wakeAt(this.since + this.bound);
+    if (this.isBootstrapping) this.waits.start(this.expectCluster(), 0);
   }
 
   /**
@@ -187,36 +183,35 @@ class OneClusterMonitor implements ClusterMonitor {
     });
   }
 
-  /**
-   * Checks `forms` once per undisturbed period, when that has lasted for `bound` microseconds. A period
-   * starts at `since`, or later if a discovery service still responds wrongly then.
-   */
-  onWake(): void {
+  /** Checks `forms` once nothing has changed, and no discovery service has responded wrongly, for the whole bound. */
+  private *expectCluster(): Wait {
     const { view } = this;
-    const since = Math.max(this.since, truthfulSince(view));
-    if (!this.isBootstrapping || this.checkedPeriod >= since || view.now < this.nextCheckAt) return;
-    if (view.now < since + this.bound) {
-      if (view.now >= this.since + this.bound)
-        this.report.wakeAt(Math.max(since + this.bound, view.now + CHECK_INTERVAL));
-      return;
+    const changedAt = view.now;
+    for (let next = changedAt + this.bound; ;) {
+      yield next;
+      const since = Math.max(changedAt, truthfulSince(view));
+      if (view.now >= since + this.bound && this.checkMembers(since, changedAt) === 'done') return;
+      next = Math.max(since + this.bound, view.now + CHECK_INTERVAL);
     }
-    this.checkedPeriod = since;
+  }
+
+  private checkMembers(since: Micros, changedAt: Micros): 'done' | 'catching-up' {
+    const { view } = this;
     const candidates = new BootstrapCandidates(view, this.quorum, (a, b) =>
       this.connectivity.heldSince('works', a, b, since),
     );
-    this.checkBootstrapped(candidates);
-    if (this.clusters.size > 0 && !this.canHaveLeader) return;
-    if (!this.connectivity.allWork(candidates.all, this.since) || !candidates.isConnected(candidates.all))
-      return;
+    this.checkBootstrapped(candidates, since);
+    if (this.clusters.size > 0 && !this.canHaveLeader) return 'done';
+    if (!this.connectivity.allWork(candidates.all, changedAt) || !candidates.isConnected(candidates.all))
+      return 'done';
+    let isCatchingUp = false;
     this.report.exercise('forms');
     for (let node = 0; node < view.nodeCount; node += 1) {
       const state = asController(view.state(node));
       if (state === undefined || state.raft.durable.removed || this.left.has(node)) continue;
       if (state.cluster === 0 ? this.awaitsRemoval(node) : isMember(state.raft)) continue;
       if (this.catchesUp(node, state)) {
-        this.checkedPeriod = -1;
-        this.nextCheckAt = view.now + CHECK_INTERVAL;
-        this.report.wakeAt(this.nextCheckAt);
+        isCatchingUp = true;
         continue;
       }
       this.report.violate('forms', {
@@ -226,8 +221,9 @@ class OneClusterMonitor implements ClusterMonitor {
         seen: state.cluster === 0 ? 'a blank node' : 'bound, and not a member',
         since,
       });
-      return;
+      return 'done';
     }
+    return isCatchingUp ? 'catching-up' : 'done';
   }
 
   /**
@@ -264,7 +260,7 @@ class OneClusterMonitor implements ClusterMonitor {
   }
 
   /** Checks that a cluster exists if enough nodes have been able to find and reach each other. */
-  private checkBootstrapped(candidates: BootstrapCandidates): void {
+  private checkBootstrapped(candidates: BootstrapCandidates, since: Micros): void {
     const initialMembers = candidates.findQuorum();
     if (initialMembers === null || !candidates.isConnected(initialMembers)) return;
     this.report.exercise('forms');
@@ -276,7 +272,7 @@ class OneClusterMonitor implements ClusterMonitor {
       message: `No cluster is bootstrapped, although ${String(initialMembers.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
       expected: 'a cluster',
       seen: 'blank nodes',
-      since: this.checkedPeriod,
+      since,
     });
   }
 

@@ -136,7 +136,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
     this.restartWait(request.client);
   }
 
-  onWake(): void {
+  private checkClients(): void {
     const { change, view } = this;
     if (change === null || change.hasReturned) return;
     for (const [node, since] of this.waitingSince) {
@@ -183,14 +183,15 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
     }
     const { markedUp, markedDown } = change.bounds;
     change.routedAt = Math.max(now + markedUp, change.cause === 'crash' ? change.at + markedDown : 0);
-    this.report.wakeAt(deadlineOf(change, now));
+    this.report.wakeAt(deadlineOf(change, now), () => this.checkClients());
   }
 
   private restartWait(client: number): void {
     const { change } = this;
     const { now } = this.view;
     this.waitingSince.set(client, now);
-    if (change !== null && now > change.routedAt) this.report.wakeAt(deadlineOf(change, now));
+    if (change !== null && now > change.routedAt)
+      this.report.wakeAt(deadlineOf(change, now), () => this.checkClients());
   }
 
   /** Starts to follow a change of leader, if the cluster has been healthy until now. */

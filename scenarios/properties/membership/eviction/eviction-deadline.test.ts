@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { patched } from '../../../testing/patch.ts';
 import type { Patch } from '../../../testing/patch.ts';
-import type { Reporter } from '../../cluster.ts';
 import { asLeader, context, follower, preparedDisk } from '../../testing/builders.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';
 import { ContactTimes } from './contact-times.ts';
@@ -23,8 +22,7 @@ class Cluster {
   readonly deadline: EvictionDeadline;
 
   constructor(minimumVoters = 2) {
-    const report: Partial<Reporter> = { wakeAt: () => undefined };
-    this.deadline = new EvictionDeadline(context, this.world, report as Reporter, {
+    this.deadline = new EvictionDeadline(context, this.world, {
       after: 10 * SECOND,
       minimumVoters,
     });
@@ -40,7 +38,7 @@ class Cluster {
       this.contacts.onDeliver(1, 0, this.world.now);
       if (second === 14) happens(this);
       this.deadline.connectivity.onConditions();
-      const late = this.deadline.wake(this.contacts, this.leases, this.members, this.quota);
+      const late = this.deadline.find(this.contacts, this.leases, this.members, this.quota);
       if (late === null) continue;
       expect(late.member).toEqual(SILENT);
       return [second, late.silentFor / SECOND];

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../sim/index.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterContext, Member, MemberState, Reporter, View } from '../../cluster.ts';
+import type { ClusterContext, Member, MemberState, View } from '../../cluster.ts';
 import { votersIn } from '../../tracking/log-reading.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import type { MembershipTimes, EvictionQuota } from './departure.ts';
@@ -13,9 +13,6 @@ import type { LeaseTimes } from './lease-times.ts';
  */
 const BOUND: Micros = 5_000_000;
 
-/** The interval between the monitor's checks of the leader. */
-const CHECK_INTERVAL: Micros = 1_000_000;
-
 /**
  * Checks the property `evicts`: a member from which a leader has not heard for the eviction time, all of it
  * under one lease, is removed within a bound. The leader is exempt while the quota, the minimum number of
@@ -24,31 +21,21 @@ const CHECK_INTERVAL: Micros = 1_000_000;
 export class EvictionDeadline {
   readonly connectivity: Connectivity;
   private readonly view: View;
-  private readonly report: Reporter;
   private readonly after: Micros;
   private readonly minimum: number;
   /** By node: the last true time at which something prevented it from changing the configuration. */
   private readonly blockedAt: Micros[] = [];
-  private nextCheckAt = 0;
 
   constructor(
     context: ClusterContext,
     view: View,
-    report: Reporter,
     rule: { readonly after: Micros; readonly minimumVoters: number },
   ) {
     this.view = view;
-    this.report = report;
     this.connectivity = Connectivity.of(context, view);
     // The leader's clock may run slow.
     this.after = Math.ceil(rule.after * (1 + (2 * context.options.clockDriftPpm) / 1_000_000));
     this.minimum = rule.minimumVoters;
-  }
-
-  begin(): void {
-    if (this.nextCheckAt > 0) return;
-    this.nextCheckAt = this.view.now + CHECK_INTERVAL;
-    this.report.wakeAt(this.nextCheckAt);
   }
 
   /**
@@ -66,17 +53,14 @@ export class EvictionDeadline {
     if (isBlocked) this.blockedAt[node] = this.view.now;
   }
 
-  /** Checks the leaders if a check is due. Returns a member that should have been removed, or null. */
-  wake(
+  /** Returns a member that a leader should have removed by now, or null. */
+  find(
     contacts: ContactTimes,
     leaseTimes: LeaseTimes,
     membershipTimes: MembershipTimes,
     quota: EvictionQuota,
   ): OverdueMember | null {
     const { view } = this;
-    if (view.now < this.nextCheckAt) return null;
-    this.nextCheckAt = view.now + CHECK_INTERVAL;
-    this.report.wakeAt(this.nextCheckAt);
     for (let node = 0; node < view.nodeCount; node += 1) {
       const since = leaseTimes.sinceOf(node);
       if (since < 0 || view.now - since <= this.after + BOUND) continue;

@@ -1,3 +1,4 @@
+import { SECOND } from '../../../../sim/index.ts';
 import { leaseUntil } from '../../../../core/raft/index.ts';
 import type { Disk, Fault, Micros } from '../../../../sim/index.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';
@@ -22,6 +23,7 @@ import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
 import { TIMERS } from '../../steps/step.ts';
 import { declared } from '../../declaration.ts';
+import { Waits } from '../../time/waits.ts';
 
 /** The properties that {@link eviction} checks. */
 const EVICTION = declared({ tier: 'guarantee', subject: 'membership-changes' }, [
@@ -120,9 +122,10 @@ class EvictionMonitor implements ClusterMonitor {
       return;
     }
     const minAfter = Math.floor(after * (1 - (2 * context.options.clockDriftPpm) / 1_000_000));
-    const overdue = new EvictionDeadline(context, view, report, { after, minimumVoters });
+    const overdue = new EvictionDeadline(context, view, { after, minimumVoters });
     this.policy = { after, minAfter, minimumVoters, quota: new EvictionQuota(minAfter), overdue };
     this.parts = [this.requests, overdue.connectivity];
+    new Waits(view, report, overdue.connectivity).every(SECOND, () => this.checkOverdue());
     this.onDeliver = (from, to, _payload, sentAt) => {
       this.contacts.onDeliver(from, to, sentAt);
       this.onStepStart(to);
@@ -137,7 +140,6 @@ class EvictionMonitor implements ClusterMonitor {
   onStart(node: number, disk: Disk<ClusterTypes>): void {
     this.onStepStart(node);
     this.contacts.onStart(node, disk.kind !== 'durable');
-    this.policy?.overdue.begin();
   }
 
   onStop(node: number): void {
@@ -185,9 +187,9 @@ class EvictionMonitor implements ClusterMonitor {
     this.replacement.onConditions();
   }
 
-  onWake(): void {
+  private checkOverdue(): void {
     if (this.policy === null) return;
-    const late = this.policy.overdue.wake(
+    const late = this.policy.overdue.find(
       this.contacts,
       this.leaseTimes,
       this.membershipTimes,

@@ -87,8 +87,6 @@ interface LoneRequest {
   /** The members, and the node that joins. All of them must be connected from the true time `since`. */
   readonly nodes: readonly number[];
   readonly since: Micros;
-  /** The true time by which the response is due. */
-  readonly deadline: Micros;
 }
 
 /** Follows at most one request at a time, and drops it as soon as anything else happens to the cluster. */
@@ -173,12 +171,6 @@ class LoneRequestMonitor implements ClusterMonitor {
     else this.check(lone, node, outcome.unchanged ? 'unchanged' : 'changed', '');
   }
 
-  onWake(): void {
-    const { lone, view } = this;
-    if (lone !== null && view.now >= lone.deadline)
-      this.check(lone, lone.recipient, 'no response', `none within ${lone.deadline - lone.since} µs`);
-  }
-
   /** Compares the outcome with the expected one. `reason` explains a refusal, and is empty otherwise. */
   private check(lone: LoneRequest, node: number, seen: string, reason: string): void {
     const { view } = this;
@@ -222,10 +214,13 @@ class LoneRequestMonitor implements ClusterMonitor {
     if (!this.areConnected(members, view.now - 2 * this.entryTime)) return null;
     const time =
       ENTRIES_FOR[expected === 'changed' ? 'change' : 'none'] * this.entryTime + this.retryInterval;
+    const lone = { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now };
     // A node's own request may be a late duplicate, which the leader answers from its cache without logging it.
-    const deadline = id === null ? Infinity : view.now + time;
-    if (id !== null) this.report.wakeAt(deadline);
-    return { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now, deadline };
+    if (id === null) return lone;
+    this.report.wakeAt(view.now + time, () => {
+      if (this.lone === lone) this.check(lone, recipient, 'no response', `none within ${time} µs`);
+    });
+    return lone;
   }
 
   private isHealthy({ raft }: ControllerState): boolean {

@@ -218,6 +218,6 @@ describe('the property wish-answered', () => {
     b.world.node(0).savingSince = 0;
     expect(b.pass(2 * TIMEOUT).violated).toEqual([]);
     b.world.node(0).savingSince = -1;
-    expect(b.pass(TIMEOUT).violated).toEqual(['wish-answered']);
+    expect(b.conditions().pass(0).violated).toEqual(['wish-answered']);
   });
 });

@@ -12,7 +12,8 @@ import type {
 } from '../../cluster.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { OperatorRequests } from '../../tracking/operator-requests.ts';
-import { Deadlines } from '../../tracking/alarms.ts';
+import { Waits } from '../../time/waits.ts';
+import type { Wait } from '../../time/waits.ts';
 import { ConfirmationCheck, formatCommand, CommittedConfigurations } from './confirmations.ts';
 import type { PendingOperation } from './confirmations.ts';
 import { RequestedChanges } from './requested-changes.ts';
@@ -92,16 +93,9 @@ class OperatingMonitor implements ClusterMonitor {
   private readonly confirmations: ConfirmationCheck;
   private readonly leaders: Leaders;
   private readonly changes: RequestedChanges;
-  private readonly deadlines: Deadlines;
+  private readonly waits: Waits;
   private readonly timeout: Micros;
-  /**
-   * The pending requests by id, each with the recipient's local time by which it must respond. A node that
-   * stops is exempt.
-   */
-  private readonly pending = new Map<
-    number,
-    PendingOperation & { readonly since: Micros; deadline: Micros }
-  >();
+  private readonly pending = new Map<number, PendingOperation>();
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
@@ -112,7 +106,7 @@ class OperatingMonitor implements ClusterMonitor {
     this.parts = [connectivity, requests, this.leaders];
     this.confirmations = new ConfirmationCheck(view, report, this.configurations);
     this.changes = new RequestedChanges(view, report, requests);
-    this.deadlines = new Deadlines(view, report, connectivity);
+    this.waits = new Waits(view, report, connectivity);
     this.timeout = controller.operate.timeout;
   }
 
@@ -144,9 +138,8 @@ class OperatingMonitor implements ClusterMonitor {
       indexAtRequest: this.configurations.latest,
       leaderAtRequest: this.leaders.terms.get(this.leaders.highestTerm) ?? -1,
       termAtRequest: this.leaders.highestTerm,
-      since: this.view.now,
-      deadline: this.deadlines.after(node, this.timeout),
     });
+    this.waits.start(this.expectResponse(node, id, body.wish), id);
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
@@ -154,6 +147,7 @@ class OperatingMonitor implements ClusterMonitor {
     const operation = this.pending.get(id);
     if (operation === undefined) return;
     this.pending.delete(id);
+    this.waits.cancel(id);
     const { outcome } = body;
     this.report.exercise('wish-answered');
     if (outcome.kind === 'done') this.confirmations.onConfirmed(operation, outcome);
@@ -161,25 +155,18 @@ class OperatingMonitor implements ClusterMonitor {
     this.changes.onResponse(id, outcome);
   }
 
-  onStop(node: number): void {
-    for (const [id, operation] of this.pending) if (operation.node === node) this.pending.delete(id);
-  }
-
-  onWake(): void {
+  private *expectResponse(node: number, request: number, verb: PendingOperation['verb']): Wait {
     const { view } = this;
-    for (const [request, operation] of this.pending) {
-      const { node, verb, since, deadline } = operation;
-      if (!this.deadlines.isMissed(node, deadline)) continue;
-      operation.deadline = Infinity;
-      this.report.violate('wish-answered', {
-        node,
-        message: `${view.name(node)} has not responded to an operator's request: ${formatCommand(verb, view)}.`,
-        expected: `a response within ${this.timeout} µs`,
-        seen: 'none',
-        since,
-        request,
-      });
-    }
+    const since = view.now;
+    yield* this.waits.untilActed(node, this.timeout);
+    this.report.violate('wish-answered', {
+      node,
+      message: `${view.name(node)} has not responded to an operator's request: ${formatCommand(verb, view)}.`,
+      expected: `a response within ${this.timeout} µs`,
+      seen: 'none',
+      since,
+      request,
+    });
   }
 
   private recordCommitted(configuration: Configuration): void {

@@ -3,7 +3,6 @@ import type { Micros } from '../../../../sim/index.ts';
 import type { ClusterContext } from '../../cluster.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';
 import type { Verdicts } from '../verdicts.ts';
-import type { SaveTimes } from './save-times.ts';
 
 /** A piece of a member's work that has made no progress for some time. */
 export interface Work {
@@ -27,17 +26,15 @@ const TOLERANCE = 4;
 export class Deadlines {
   private readonly verdicts: Verdicts;
   private readonly connectivity: Connectivity;
-  private readonly saves: SaveTimes;
   /** The factor by which a timer may be late on a clock that still counts as accurate. */
   private readonly slowestClock: number;
   /** The true time at which each piece of work was first seen in its present state, at this sample and the last. */
   private seen = new Map<string, Micros>();
   private seenBefore = new Map<string, Micros>();
 
-  constructor(context: ClusterContext, verdicts: Verdicts, connectivity: Connectivity, saves: SaveTimes) {
+  constructor(context: ClusterContext, verdicts: Verdicts, connectivity: Connectivity) {
     this.verdicts = verdicts;
     this.connectivity = connectivity;
-    this.saves = saves;
     this.slowestClock = 1 / (1 - context.options.clockDriftPpm / 1e6);
   }
 
@@ -68,7 +65,10 @@ export class Deadlines {
     let from = view.now - needed;
     for (let saving = 0; from >= since; from = view.now - needed - saving) {
       const start = from;
-      const total = [node, ...peers].reduce((sum, each) => sum + this.saves.since(each, start), 0);
+      const total = [node, ...peers].reduce(
+        (sum, each) => sum + this.connectivity.time.savingTimeSince(each, start),
+        0,
+      );
       if (total === saving) break;
       saving = total;
     }

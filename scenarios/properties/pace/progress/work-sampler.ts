@@ -9,7 +9,7 @@ import type { Verdicts } from '../verdicts.ts';
 import { Deadlines } from './deadlines.ts';
 import { LeaderWork } from './leader-work.ts';
 import { OwnWork } from './own-work.ts';
-import { SaveTimes } from './save-times.ts';
+import { Waits } from '../../time/waits.ts';
 
 /** The time between two samples. It is no multiple of a usual interval, so the samples meet every phase of a timer. */
 const SAMPLE_INTERVAL = 317 * MILLISECOND;
@@ -29,26 +29,25 @@ export class WorkSampler implements ClusterMonitor {
   constructor(context: ClusterContext, verdicts: Verdicts) {
     const { view, report } = verdicts;
     const connectivity = Connectivity.of(context, view);
-    const saves = new SaveTimes(view);
     this.recorder = StepRecorder.of(view, (step) => {
       if (restartsRaft(step)) this.onStop(step.node);
       else (this.checkers[step.node] ??= new MemberChecker(verdicts, step)).check(step);
     });
-    this.parts = [connectivity, saves, this.recorder];
+    this.parts = [connectivity, this.recorder];
     this.verdicts = verdicts;
-    this.deadlines = new Deadlines(context, verdicts, connectivity, saves);
+    this.deadlines = new Deadlines(context, verdicts, connectivity);
     this.ownWork = Array.from({ length: view.nodeCount }, (_, node) => new OwnWork(node, this.deadlines));
     const isBounded = context.profile.network.bandwidth === undefined;
     this.leaderWork = isBounded ? new LeaderWork(context, view, this.deadlines) : null;
-    report.wakeAt(SAMPLE_INTERVAL);
+    new Waits(view, report, connectivity).every(SAMPLE_INTERVAL, () => this.sample());
   }
 
   onStop(node: number): void {
     this.checkers[node] = undefined;
   }
 
-  onWake(): void {
-    const { view, report, checks } = this.verdicts;
+  private sample(): void {
+    const { view, checks } = this.verdicts;
     this.deadlines.beginSample();
     for (let node = 0; node < view.nodeCount; node += 1) {
       const checker = this.recorder.catchUp(node) ? this.checkers[node] : undefined;
@@ -62,6 +61,5 @@ export class WorkSampler implements ClusterMonitor {
       if (leadership !== null)
         this.leaderWork?.check({ state, controller, leadership, busyAt: activity.busyAt });
     }
-    report.wakeAt(view.now + SAMPLE_INTERVAL);
   }
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { progressWithin } from '../../bounds.ts';
+import { SLOW_SAVE, progressWithin } from '../../bounds.ts';
 import type { ClusterContext } from '../../cluster.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import { follower, context, noop, profile } from '../../testing/builders.ts';
 import { commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { catchingUp } from './catching-up.ts';
 import { patched } from '../../../testing/patch.ts';
-import { SILENT, imageOf, partial, testCases } from '../../testing/checker-cases.ts';
+import { LEADING, SILENT, imageOf, testCases } from '../../testing/checker-cases.ts';
 
 const within = progressWithin(context);
 
@@ -50,7 +50,7 @@ describe('the property catches-up', () => {
       } else if (happens === 'fallen') {
         b.step(0, { ...stateOf(b, 0), role: { kind: 'follower', transfer: null } });
       } else if (happens === 'full') {
-        for (const node of [1, 2]) b.fault({ kind: 'diskFull', node: b.world.name(node), for: 1 });
+        for (const node of [1, 2]) b.world.node(node).savingSince = b.world.now;
       } else {
         b.stop(1).stop(2);
       }
@@ -77,21 +77,23 @@ describe('the property catches-up', () => {
 
 testCases(
   'compares two samples of a member that lags',
-  { 'ctrl1.state.commit': 3, 'ctrl3.state.commit': 3, later: {}, fault: { kind: 'diskFull', node: 'ctrl3' } },
+  { 'ctrl1.state.commit': 3, 'ctrl3.state.commit': 3, later: {}, saver: 2, savesFor: SLOW_SAVE + 1 },
   (s, bench) => {
     const monitor = bench.monitor(catchingUp(s.context));
-    bench.runUntil(within, () => monitor.onWake?.());
+    bench.runUntil(within);
     Object.assign(bench.world.nodes, patched(bench.world.nodes, s.later));
     bench.connectivity.onConditions();
-    monitor.onFault?.(partial(s.fault), false);
-    bench.runUntil(2 * within, () => monitor.onWake?.());
+    monitor.onSaving?.(s.saver, LEADING.durable);
+    bench.runUntil(within + s.savesFor);
+    monitor.onDurable?.(s.saver, LEADING.durable, LEADING.durable);
+    bench.runUntil(2 * within);
   },
   [
-    [`no progress for ${within} µs`, {}, { fault: { kind: 'pause', node: 'ctrl1' } }],
+    [`no progress for ${within} µs`, {}, { saver: 0, savesFor: SLOW_SAVE }],
     [
       SILENT,
-      { 'fault.node': 'ctrl1' },
-      { 'fault.node': 'ctrl2' },
+      { saver: 0 },
+      { saver: 1 },
       { 'ctrl2.paused': true, later: { '1.paused': false } },
       { 'ctrl2.state': { cluster: 0, raft: follower(1, imageOf(1)) } },
       ...[

@@ -1,6 +1,6 @@
-import type { Fault } from '../../../../sim/index.ts';
+import type { Micros } from '../../../../sim/index.ts';
 import { asMember, isBlank } from '../../../nodes/raft-cluster/types.ts';
-import { isLivenessChecked, progressWithin } from '../../bounds.ts';
+import { SLOW_SAVE, isLivenessChecked, progressWithin } from '../../bounds.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -12,6 +12,7 @@ import type {
 import { lastIndexOf, memberOf, isActiveAs } from '../../tracking/log-reading.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { declared } from '../../declaration.ts';
+import { Waits } from '../../time/waits.ts';
 
 /** The property that {@link catchingUp} checks. */
 const CATCHING_UP = declared({ tier: 'guarantee', subject: 'replication' }, [
@@ -54,31 +55,19 @@ class CatchUpMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly bound: number;
   private laggards: readonly Laggard[] = [];
-  private sampledAt = 0;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    this.bound = progressWithin(context);
-    if (isLivenessChecked(context)) report.wakeAt(this.bound);
-  }
-
-  onFault(fault: Fault): void {
-    if (fault.kind !== 'diskFull') return;
-    // The node's saves wait, or have just waited, for disk space, so it is exempt.
-    const concerns = (node: number): boolean => this.view.name(node) === fault.node;
-    this.laggards = this.laggards.filter(({ leader, node }) => !concerns(leader) && !concerns(node));
-  }
-
-  onWake(): void {
-    for (const laggard of this.laggards) this.checkProgress(laggard);
-    this.laggards = this.findLaggards();
-    this.sampledAt = this.view.now;
-    this.report.wakeAt(this.view.now + this.bound);
+    if (!isLivenessChecked(context)) return;
+    const bound = progressWithin(context);
+    new Waits(view, report, this.connectivity).every(bound, () => {
+      for (const laggard of this.laggards) this.checkProgress(laggard, view.now - bound);
+      this.laggards = this.findLaggards();
+    });
   }
 
   private findLaggards(): readonly Laggard[] {
@@ -97,10 +86,13 @@ class CatchUpMonitor implements ClusterMonitor {
     return found;
   }
 
-  private checkProgress({ leader, term, node, incarnation, commit, leaderCommit }: Laggard): void {
+  private checkProgress(
+    { leader, term, node, incarnation, commit, leaderCommit }: Laggard,
+    since: Micros,
+  ): void {
     const { view, connectivity } = this;
-    if (!connectivity.heldSince('works', leader, node, this.sampledAt)) return;
-    if (!connectivity.keepsUp(leader) || !connectivity.keepsUp(node)) return;
+    if (!connectivity.heldSince('works', leader, node, since)) return;
+    if ([leader, node].some((each) => connectivity.time.longestSaveSince(each, since) > SLOW_SAVE)) return;
     const state = asMember(view.state(leader));
     if (state?.role.kind !== 'leader' || state.durable.term !== term) return;
     const member = this.stateOfMember(state, node, incarnation);
@@ -109,11 +101,11 @@ class CatchUpMonitor implements ClusterMonitor {
     if (member.commit > commit) return;
     this.report.violate('catches-up', {
       node,
-      message: `${view.name(node)} can exchange messages with ${view.name(leader)}, the leader of term ${term}, but has made no progress for ${view.now - this.sampledAt} µs.`,
+      message: `${view.name(node)} can exchange messages with ${view.name(leader)}, the leader of term ${term}, but has made no progress for ${view.now - since} µs.`,
       expected: `a commit index above ${commit}: the leader had committed up to ${leaderCommit}`,
       seen: `commit index ${member.commit}, a log up to ${lastIndexOf(member.durable.log)}`,
       others: [leader],
-      since: this.sampledAt,
+      since,
     });
   }
 

@@ -119,8 +119,6 @@ class ClientOperationsMonitor implements ClusterMonitor {
 
   onStop(node: number): void {
     if (this.isMember[node] !== true) this.linearizable.onStop(node);
-    this.responses.onStop(node);
-    this.operatorResponses.onStop(node);
   }
 
   onEnd(): void {
@@ -130,10 +128,5 @@ class ClientOperationsMonitor implements ClusterMonitor {
   onConditions(): void {
     this.responses.onConditions();
     this.operatorResponses.onConditions();
-  }
-
-  onWake(): void {
-    this.responses.wake();
-    this.operatorResponses.wake();
   }
 }

@@ -29,7 +29,7 @@ testCases(
     world.node(1).state &&= patched(s.ctrl2.state, { 'replica.applied': s.applied });
     monitor.onStop?.(s.stopped, null);
     if (s.changes) monitor.onConditions?.();
-    bench.runUntil(20 * SECOND, () => monitor.onWake?.());
+    bench.runUntil(20 * SECOND);
   },
   [
     [

@@ -1,11 +1,12 @@
 import type { LogIndex } from '../../../../core/raft/index.ts';
-import { missing } from '../../../../sim/primitives/values/missing.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../bounds.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../../tracking/log-reading.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';
+import { Waits } from '../../time/waits.ts';
+import type { Wait } from '../../time/waits.ts';
 
 /**
  * The fraction by which a response deadline is extended in case the member's clock is slow. A fault slows a
@@ -18,25 +19,6 @@ const MAX_DRIFT = 0.2;
  * predicts. It allows for an election and for resent entries.
  */
 const SLACK = 10;
-
-/** A request to which a member has not responded yet. */
-interface PendingRequest {
-  readonly node: number;
-  readonly id: number;
-  readonly kind: string;
-  /** The member's last log index when the request arrived. All entries up to it are applied first. */
-  readonly ahead: LogIndex;
-  /**
-   * The true time from which the request's deadline counts: its arrival, the last change of a link, clock or
-   * node, or the last progress in applying the entries ahead of it.
-   */
-  since: number;
-  /**
-   * The member's state when the request's deadline last started. It is compared with the current state only
-   * if the request becomes overdue, to see whether the member has made progress.
-   */
-  state: MemberState | undefined;
-}
 
 /**
  * Checks the property `answered`: while the conditions stay the same, a running member responds to every
@@ -59,13 +41,9 @@ export class ResponseDeadlines {
   private readonly minProgress: number;
   private readonly isChecked: boolean;
   private readonly connectivity: Connectivity;
-  /**
-   * The pending requests, in the order in which their deadlines started. Completed ones stay until they reach
-   * the front.
-   */
-  private queue: PendingRequest[] = [];
-  private readonly pending = new Map<number, PendingRequest>();
-  private isWakeScheduled = false;
+  private readonly waits: Waits;
+  /** The true time of the last change of a link, a clock or a node, which restarts every deadline. */
+  private changedAt: Micros = 0;
 
   /**
    * Creates the checker. `timeout` is the configured timeout for its kind of request, by the member's own
@@ -81,6 +59,7 @@ export class ResponseDeadlines {
     this.view = view;
     this.report = report;
     this.connectivity = connectivity;
+    this.waits = new Waits(view, report, connectivity);
     const { leaderLeaseTimeout, electionTimeout } = context.options;
     const longest = Math.ceil(timeout * (1 + MAX_DRIFT));
     this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
@@ -91,75 +70,54 @@ export class ResponseDeadlines {
   }
 
   onRequest(node: number, id: number, kind: string): void {
-    if (!this.isChecked) return;
-    const state = asMember(this.view.state(node));
-    const ahead = state === undefined ? 0 : lastIndexOf(state.durable.log);
-    const request = { node, id, kind, ahead, since: this.view.now, state };
-    this.pending.set(id, request);
-    this.queue.push(request);
-    this.scheduleWake();
+    if (this.isChecked) this.waits.start(this.expectResponse(node, id, kind), id);
   }
 
   onResponse(id: number): void {
-    if (this.pending.delete(id)) this.report.exercise('answered');
+    if (this.waits.cancel(id)) this.report.exercise('answered');
   }
 
-  /** Forgets the pending requests of a node that has stopped. */
-  onStop(node: number): void {
-    for (const [id, request] of this.pending) if (request.node === node) this.pending.delete(id);
-  }
-
-  /** Restarts the deadline of every pending request after a link, a clock or a node has changed. */
   onConditions(): void {
-    if (this.pending.size === 0) return;
-    this.queue = [...this.pending.values()];
-    for (const request of this.queue) request.since = this.view.now;
+    this.changedAt = this.view.now;
   }
 
-  wake(): void {
-    if (!this.isWakeScheduled) return;
-    this.isWakeScheduled = false;
-    const late: PendingRequest[] = [];
-    const due = this.view.now - this.bound;
-    let first = 0;
-    for (; first < this.queue.length; first += 1) {
-      const request = this.queue[first];
-      if (request === undefined || request.since > due) break;
-      if (this.pending.has(request.id)) late.push(request);
-    }
-    // Skip the requests that have been completed meanwhile, which are nearly all, so that they cause no
-    // wake-up.
-    while (first < this.queue.length && !this.pending.has(this.queue[first]?.id ?? missing('request')))
-      first += 1;
-    this.queue.splice(0, first);
-    for (const request of late) this.checkOverdue(request);
-    this.scheduleWake();
-  }
-
-  private checkOverdue(request: PendingRequest): void {
+  private *expectResponse(node: number, request: number, kind: string): Wait {
     const { view } = this;
-    const state = asMember(view.state(request.node));
-    const queueMoved = PROGRESS_MEASURES.some((progressOf) => {
-      const before = progressOf(request.state);
-      const queued = request.ahead - before;
-      return queued > 0 && progressOf(state) - before >= Math.max(1, Math.min(queued, this.minProgress));
-    });
-    if (queueMoved || !this.hasClearConditions(request.node)) {
-      request.since = view.now;
-      request.state = state;
-      this.queue.push(request);
-      return;
+    let [since, before] = [view.now, asMember(view.state(node))];
+    const ahead = before === undefined ? 0 : lastIndexOf(before.durable.log);
+    for (;;) {
+      yield* this.waits.whileUp(node, since + this.bound);
+      const state = asMember(view.state(node));
+      if (this.changedAt > since) since = this.changedAt;
+      else if (this.hasQueueMoved(ahead, before, state) || !this.hasClearConditions(node))
+        [since, before] = [view.now, state];
+      else
+        return this.report.violate('answered', {
+          node,
+          message: `${view.name(node)} has left a request (${kind}) unanswered for ${this.bound} µs, although it is running and nothing has changed.`,
+          expected: 'a response or a refusal',
+          since,
+          request,
+          seen:
+            state === undefined
+              ? 'nothing'
+              : `nothing; it is ${state.role.kind} in term ${state.durable.term}, commit ${state.commit}, applied ${state.replica.applied}`,
+        });
     }
-    this.report.violate('answered', {
-      node: request.node,
-      message: `${view.name(request.node)} has left a request (${request.kind}) unanswered for ${this.bound} µs, although it is running and nothing has changed.`,
-      expected: 'a response or a refusal',
-      since: request.since,
-      request: request.id,
-      seen:
-        state === undefined
-          ? 'nothing'
-          : `nothing; it is ${state.role.kind} in term ${state.durable.term}, commit ${state.commit}, applied ${state.replica.applied}`,
+  }
+
+  /** Returns whether a member has made enough progress with the entries up to the index `ahead`, which precede a request. */
+  private hasQueueMoved(
+    ahead: LogIndex,
+    before: MemberState | undefined,
+    after: MemberState | undefined,
+  ): boolean {
+    return PROGRESS_MEASURES.some((progressOf) => {
+      const queued = ahead - progressOf(before);
+      return (
+        queued > 0 &&
+        progressOf(after) - progressOf(before) >= Math.max(1, Math.min(queued, this.minProgress))
+      );
     });
   }
 
@@ -180,13 +138,6 @@ export class ResponseDeadlines {
 
   private isClear(from: number, to: number): boolean {
     return this.connectivity.linkCondition(from, to) !== 'degraded';
-  }
-
-  private scheduleWake(): void {
-    const head = this.queue[0];
-    if (this.isWakeScheduled || head === undefined) return;
-    this.isWakeScheduled = true;
-    this.report.wakeAt(Math.max(this.view.now + 1, head.since + this.bound));
   }
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FakeWorld } from '../testing/fake-world.ts';
-import { StepStarts } from './step-starts.ts';
+import { NodeTime } from './node-time.ts';
 
 it.each([
   { events: 'save durable', start: 1 },
@@ -12,19 +12,19 @@ it.each([
   { events: 'save pause durable stop other', start: 5 },
 ])('dates an effect after the events "$events" to the time $start', ({ events, start }) => {
   const world = new FakeWorld(1);
-  const steps = new StepStarts(world);
+  const time = new NodeTime(world);
   const actions: Record<string, () => unknown> = {
-    save: () => steps.onSaving(0),
-    durable: () => steps.onDurable(0),
+    save: () => time.onSaving(0),
+    durable: () => time.onDurable(0),
     pause: () => (world.node(0).paused = true),
     resume: () => (world.node(0).paused = false),
-    conditions: () => steps.onConditions(),
-    stop: () => steps.onStop(0),
+    conditions: () => time.onConditions(),
+    stop: () => time.onStop(0),
   };
   for (const event of events.split(' ')) {
     world.now += 1;
     world.events += 1;
     for (const action of event.split('+')) actions[action]?.();
   }
-  expect(steps.startOf(0)).toBe(start);
+  expect(time.stepStartOf(0)).toBe(start);
 });
