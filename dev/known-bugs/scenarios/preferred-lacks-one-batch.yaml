@@ -1,6 +1,6 @@
 name: preferred-lacks-one-batch
 summary: a known bug
-seed: 9
+seed: 10
 system: controllers
 cluster: { nodes: 3, preferredLeaders: 1, config: { raft: { maxAppendEntries: 1 } } }
 network: { latency: 50ms..200ms }
