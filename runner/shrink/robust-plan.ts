@@ -31,6 +31,9 @@ const SEARCHED_SPREAD = 25;
 /** A plan that fails in at least this many of a measurement's 40 runs is left unchanged. */
 const ROBUST = 36;
 
+/** A plan that fails in fewer of them is too rare for its nearby runs to confirm a fix at a small cost. */
+const FRAGILE = 4;
+
 /** The number of additional failures that a plan needs to replace another. A smaller gain may be chance. */
 const MIN_GAIN = 3;
 
@@ -83,6 +86,10 @@ export async function* robustPlans(start: SystemInput, fails: Fails): AsyncGener
     // The failure does not depend on the times, so moving them further cannot help.
     else if (best.robustness.timings + MIN_GAIN > best.robustness.seeds) return;
   }
+}
+
+export function isFragile({ seeds, timings }: Robustness): boolean {
+  return seeds + timings < FRAGILE;
 }
 
 function failuresOf({ robustness }: RobustPlan): number {
