@@ -88,6 +88,7 @@ export async function* robustPlans(start: SystemInput, fails: Fails): AsyncGener
   }
 }
 
+/** Returns whether a plan fails too rarely for the check of a fix. */
 export function isFragile({ seeds, timings }: Robustness): boolean {
   return seeds + timings < FRAGILE;
 }
