@@ -30,9 +30,8 @@ const MAX_DEPTH_OF_ORIGINS = 10;
 const MAX_FILE_BYTES = 1 << 20;
 
 /**
- * Returns the variables of a `.env` file, as dotenv reads them. Node's own parser is not used, because its
- * versions disagree: some lose the variable that follows a line of spaces. Like both, it replaces
- * invalid bytes, so that a file which is only searched for secrets is no error.
+ * Returns the variables of a `.env` file, as dotenv reads them. It replaces invalid bytes, so that a file
+ * which is only searched for secrets is no error.
  */
 export function parseEnvFile(bytes: Buffer): Record<string, string> {
   return parse(legacyHookDecode(bytes));

@@ -134,6 +134,16 @@ describe('the servers outside the view', () => {
     });
   });
 
+  it('are named for a socket file only if that exists', async () => {
+    const folder = temporaryProject({});
+    const [path, missing] = [`${folder}/server.sock`, `${folder}/missing.sock`];
+    const server = createServer().listen(path);
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const { refusedServers } = await run(`${fromNode({ path })}; ${fromNode({ path: missing })}`);
+    expect(refusedServers).toEqual([path]);
+  });
+
   it('are named if only another program has tried them', async () => {
     const { port } = await greeter();
     const { refusedServers } = await run(

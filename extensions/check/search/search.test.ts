@@ -142,6 +142,11 @@ describe('a route that is not checked', () => {
     [null, { changed: [] }, { changed: ['jobs'] }],
     ['recorded with 200, replayed with 500 no such row', {}, { status: 500, body: 'no such\n  row\n' }],
     ['recorded with 200, replayed with 401; it overlapped', { caveat: 'it overlapped' }, { status: 401 }],
+    [
+      'recorded with 200, replayed with 500, after a server has replied with an error',
+      {},
+      { status: 500, serverError: 'an error' },
+    ],
     ['recorded with 200, replayed with 401', { reads: [] }, { status: 401 }],
     [
       'recorded with 200, replayed with 403; if the tests stub the login, use --in-place, or write a flow that logs in',

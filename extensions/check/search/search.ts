@@ -370,5 +370,7 @@ export function whyUncheckable(
       ? (step.caveat ??
         (step.reads === undefined && REFUSED_LOGIN.includes(status) ? STUBBED_LOGIN : undefined))
       : `its login, ${login.method} ${login.path}, was replayed with ${formatStatus(failedLogin)}`;
-  return `recorded with ${step.status}, replayed with ${now}${cause === undefined ? '' : `; ${cause}`}`;
+  const error =
+    survey.serverError === undefined ? '' : `, after a server has replied with ${survey.serverError}`;
+  return `recorded with ${step.status}, replayed with ${now}${error}${cause === undefined ? '' : `; ${cause}`}`;
 }

@@ -301,7 +301,7 @@ it('prefers the command that was seen to listen, unless the script leads there o
     '--inspect',
   ];
   expect(starts('other.js', hooks)).toEqual([
-    ["node -r dotenv/config other.js 'a b'", { MODE_OF: 'web' }],
+    ["node --require ./node_modules/tsx/preflight.cjs -r dotenv/config other.js 'a b'", { MODE_OF: 'web' }],
     ['npm start', {}],
   ]);
   for (const entry of ['src/main.ts', 'dist/main']) expect(starts(entry)[0]).toEqual(['npm start', {}]);

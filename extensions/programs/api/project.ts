@@ -7,3 +7,4 @@ export type { ProgramCall } from '../runtime/program.ts';
 export { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../runtime/start/node-arguments.ts';
 export { isCommand } from '../runtime/start/program-code.ts';
 export { resolveStart } from '../runtime/start/start-command.ts';
+export { isTypeScriptLoader } from '../runtime/modules/typescript-hooks.ts';

@@ -6,6 +6,7 @@ import { useVirtualReadlineClock } from './patches/readline-clock.ts';
 import { finishPendingLoads, hasPendingLoads } from './pending-loads.ts';
 import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
 import { redirectWarnings } from './patches/warnings.ts';
+import { disableColors } from './patches/colors.ts';
 import { replaceBlobStreams } from './patches/blob-streams.ts';
 import { setWatchdog, watchPrograms } from '../../../platform/watchdog/watchdog.ts';
 import type { RunDriver, UnsettledRun } from '../../../platform/programs/run-driver.ts';
@@ -49,7 +50,7 @@ export class ProgramDriver implements RunDriver {
     watchPrograms(stopProgram);
     const errors = (this.errors ??= catchErrors());
     if (this.restore.length === 0)
-      this.restore = [replaceBlobStreams(), useVirtualReadlineClock(), redirectWarnings()];
+      this.restore = [replaceBlobStreams(), useVirtualReadlineClock(), redirectWarnings(), disableColors()];
     const { run } = this;
     return new Promise((resolve, reject) => {
       let remaining = events;

@@ -33,6 +33,7 @@ export interface Invocation {
 /** The part of a program's `process` that the simulator uses. */
 export type SimulatedProcess = EventEmitter & {
   readonly argv: readonly string[];
+  readonly execArgv: readonly string[];
   readonly pid: number;
   /** The environment variables, which the program may change. */
   readonly env: Readonly<Record<string, string>>;

@@ -36,7 +36,7 @@ const TABLE = {
   'join-address': {
     subject: 'a join under another address',
     openziti:
-      'OpenZiti dials the given address, but stores the address that the node advertises. A member with the same id at another address is removed first.',
+      'OpenZiti dials the given address, but stores the address that the node advertises. From 2.0.9 on, it moves a member whose address has changed.',
     lockstep: "Lockstep refuses a join unless the address is the node's own, and never moves a member.",
     inRuns: "a join names an address that is not the node's",
   },

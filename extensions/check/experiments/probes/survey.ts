@@ -19,6 +19,8 @@ export interface Survey extends Footprint {
   /** The start of the response's body. */
   readonly body: string;
   readonly crash: string | null;
+  /** The first error with which a server has replied to one of its calls. */
+  readonly serverError?: string | undefined;
   /** Set if it has crashed the service, or has violated a property of the system. */
   readonly hasFailure?: true;
   /** The status of the request's repeated login, if that login opened no session. */
@@ -96,6 +98,7 @@ async function replay(
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
     crash: outcome.crash?.error ?? null,
+    serverError: outcome.calls.find(({ isError }) => isError)?.result?.slice(0, MAX_BODY_LENGTH),
     ...(isFailure(outcome) && { hasFailure: true }),
     failedLogin,
     changesData: changes.length > 0,

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import type { View } from '../../../programs/api/sandbox.ts';
 import { formatAddress } from '../../agent/messages/messages.ts';
 import type { AgentSettings, ConnectionAttempt } from '../../agent/messages/messages.ts';
@@ -17,7 +18,10 @@ export async function readRefusedServers(
 ): Promise<readonly string[]> {
   const own = new OwnServers(serverFolder);
   const lines = readFileSync(connectionFile, 'utf8').split('\n').slice(0, -1);
-  const ofNode = lines.map((line) => JSON.parse(line) as ConnectionAttempt);
+  // A socket file that does not exist outside the view is out of reach without Lockstep too.
+  const ofNode = lines
+    .map((line) => JSON.parse(line) as ConnectionAttempt)
+    .filter(({ address }) => !('path' in address && isAbsolute(address.path)) || existsSync(address.path));
   const known = new Set(
     ofNode.flatMap(({ address }) => ('port' in address && isLocal(address) ? address.port : [])),
   );

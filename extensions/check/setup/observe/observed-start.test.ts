@@ -11,7 +11,8 @@ it.runIf(ON_LINUX).each<[string, Partial<Listener>]>([
   ['cd api && node a.js', { cwd: '/app/api', argv: ['/app/api/a.js'] }],
   ['node -r dotenv/config a.js', { execArgv: ['--inspect', '-r', 'dotenv/config'] }],
   ['node --import ./hook.js a.js', { execArgv: ['--import', 'file:///app/hook.js'] }],
-  ['node a.js', { execArgv: ['-r', '/tool/hook.js', '-r', '/app/node_modules/tsx/hook.js'] }],
+  ['node a.js', { execArgv: ['-r', '/tool/hook.js', '-r', '/app/node_modules/watcher/hook.js'] }],
+  ['node -r ./node_modules/tsx/hook.js a.js', { execArgv: ['-r', '/app/node_modules/tsx/hook.js'] }],
   ['node -r ./b.js -r c a.js', { env: { NODE_OPTIONS: ' -r  "/app/b.js"' }, execArgv: ['-r', 'c'] }],
   [`node -r 'b"c' a.js`, { execArgv: ['-r', 'b"c'] }],
 ])('derives the command %s', (command, listener) => {

@@ -1,7 +1,7 @@
 import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { relativePath } from '../../../../reports/paths.ts';
-import { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../../../programs/api/project.ts';
+import { NODE_OPTIONS_WITH_VALUE, isTypeScriptLoader, parseOptions } from '../../../programs/api/project.ts';
 import { posixQuote } from '../../../../reports/index.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { isToolVariable } from '../../project/tool-variables.ts';
@@ -32,8 +32,9 @@ export function observedStartOf(listener: Listener, directory: string, given: Va
     .flatMap(({ name, value }) => {
       const path = value.startsWith('file:') ? fileURLToPath(value) : value.replace(/^"|"$/g, '');
       if (!isAbsolute(path)) return [name, path];
-      // A tool passes its own hooks by their absolute paths. The simulation's loader does their work.
+      // A tool passes its own hooks by their absolute paths. Only a TypeScript loader changes what `node` accepts.
       const local = relativePath(cwd, path);
+      if (isTypeScriptLoader(path)) return [name, `./${local}`];
       return local.startsWith('..') || local.includes('node_modules') ? [] : [name, `./${local}`];
     });
   const node = ['node', ...options, relativePath(cwd, entry) || '.', ...args].map(posixQuote).join(' ');

@@ -1,3 +1,4 @@
+import { unsupported } from '../../node/unsupported/unsupported.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { FileStore } from '../../os/disk/file-store.ts';
@@ -6,6 +7,9 @@ import { UserFunctions } from './functions.ts';
 import { Library } from './library.ts';
 import { PreparedStatement } from './prepared.ts';
 import { sqliteTapOf } from './sqlite-tap.ts';
+
+/** Matches SQLite's error for the extensions that native builds have, and the WebAssembly build lacks. */
+const MISSING_EXTENSION = /^no such (?:module|function): (fts[34]\w*|geopoly\w*)/i;
 
 const OK = 0;
 const PERSISTENT = 1;
@@ -238,9 +242,14 @@ export class Connection {
     const thrown = this.sqlite.functions.takeError();
     if (thrown !== null) return thrown.error as Error;
     const { library } = this.sqlite;
-    return this.errorFor({
-      message: library.text(library.calls.sqlite3_errmsg(this.handle)) ?? '',
-      code: library.calls.sqlite3_extended_errcode(this.handle),
-    });
+    const message = library.text(library.calls.sqlite3_errmsg(this.handle)) ?? '';
+    const [, missing] = MISSING_EXTENSION.exec(message) ?? [];
+    if (missing !== undefined)
+      unsupported(
+        `${missing} of SQLite`,
+        'Use FTS5 or R*Tree, which are simulated.',
+        Reflect.get(Connection.prototype, 'failure'),
+      );
+    return this.errorFor({ message, code: library.calls.sqlite3_extended_errcode(this.handle) });
   }
 }

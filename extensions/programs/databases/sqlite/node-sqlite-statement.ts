@@ -1,3 +1,4 @@
+import { isAnyArrayBuffer } from 'node:util/types';
 import type { Connection } from './connection.ts';
 import type { PreparedStatement } from './prepared.ts';
 import type { ValueConverters } from './values.ts';
@@ -41,6 +42,11 @@ export function valueConverters(readBigInts: boolean): ValueConverters {
     },
     blob: (bytes) => new Uint8Array(bytes),
   };
+}
+
+/** Converts the values that `node:sqlite` accepts, both as parameters and as results, and `better-sqlite3` does not. */
+export function storable(value: unknown): unknown {
+  return isAnyArrayBuffer(value) ? new Uint8Array(value) : (value ?? null);
 }
 
 /** Creates an object without a prototype, as Node returns for rows. */
@@ -123,7 +129,7 @@ export class StatementSync {
       isOver = true;
       return resultOf(true, null);
     };
-    const iterator: IterableIterator<Row> = {
+    return Object.assign(Object.create(Iterator.prototype) as IterableIterator<Row>, {
       next: () => {
         if (isOver) return end();
         this.requireOpen();
@@ -132,9 +138,7 @@ export class StatementSync {
         return resultOf(false, this.row());
       },
       return: end,
-      [Symbol.iterator]: () => iterator,
-    };
-    return iterator;
+    });
   }
 
   columns(): Readonly<Record<string, unknown>>[] {
@@ -194,7 +198,7 @@ export class StatementSync {
     this.prepared.abandon();
     this.prepared.clearBindings();
     const [first] = values;
-    const hasNames = typeof first === 'object' && first !== null && !ArrayBuffer.isView(first);
+    const hasNames = typeof first === 'object' && first !== null && !ArrayBuffer.isView(storable(first));
     if (hasNames) this.bindNamed(first as Readonly<Record<string, unknown>>);
     let parameter = 0;
     for (const value of hasNames ? values.slice(1) : values) {
@@ -219,7 +223,10 @@ export class StatementSync {
   }
 
   private bind(parameter: number, value: unknown): void {
-    const failure = this.prepared.bind(parameter, typeof value === 'boolean' ? BigInt(value) : value);
+    const failure = this.prepared.bind(
+      parameter,
+      typeof value === 'boolean' ? BigInt(value) : storable(value),
+    );
     if (failure === 'size')
       throw nodeError('BigInt value is too large to bind.', 'ERR_INVALID_ARG_VALUE', TypeError);
     if (failure === 'type')

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { logsOfCode } from '../../node/testing/in-program.ts';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
 
@@ -21,4 +23,28 @@ it.each([
     outcomes = world.state('user');
   });
   expect(outcomes).toEqual(JSON.parse(readFileSync(pathOf(inNode), 'utf8')));
+});
+
+it('has or refuses each module and function that SQLite has in the running Node', async () => {
+  const list = 'select name from pragma_module_list union select name from pragma_function_list';
+  const names = new DatabaseSync(':memory:')
+    .prepare(list)
+    .all()
+    .map(({ name }) => String(name));
+  const open = "const db = new (require('node:sqlite').DatabaseSync)(':memory:');";
+  const own = await logsOfCode(
+    `${open} for (const { name } of db.prepare('${list}').all()) console.log(name)`,
+  );
+  const missing = names.filter((name) => !own.includes(name));
+  // The other functions of FTS3 work only on its tables, and Node does not permit `load_extension` either.
+  const usable = missing.filter(
+    (name) => !['load_extension', 'matchinfo', 'offsets', 'optimize'].includes(name),
+  );
+  expect(usable).toContain('fts3');
+  for (const name of usable) {
+    const sql = name.includes('_') ? `select ${name}()` : `create virtual table t using ${name}(a)`;
+    await expect(logsOfCode(`${open} db.exec('${sql}')`)).rejects.toThrow(
+      `${name} of SQLite, which is not simulated`,
+    );
+  }
 });

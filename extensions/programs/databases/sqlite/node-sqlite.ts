@@ -10,6 +10,7 @@ import {
   invalidState,
   invalidType,
   nodeError,
+  storable,
   valueConverters,
 } from './node-sqlite-statement.ts';
 import type { StatementOptions } from './node-sqlite-statement.ts';
@@ -117,7 +118,10 @@ class DatabaseSync {
     const [options = {}] = given as [FunctionOptions?];
     const title = textOf('name', name);
     if (typeof call !== 'function') throw invalidType('The "function" argument must be a function.');
-    this.define({ call, ...optionsOf(title, options, call.length) });
+    this.define({
+      call: (...values) => storable(call(...values)),
+      ...optionsOf(title, options, call.length),
+    });
   }
 
   aggregate(name: unknown, options: AggregateOptions): void {
@@ -127,7 +131,14 @@ class DatabaseSync {
       throw invalidType('The "options.start" argument must be a function or a primitive value.');
     if (typeof step !== 'function') throw invalidType('The "options.step" argument must be a function.');
     const begin = typeof start === 'function' ? (start as () => unknown) : (): unknown => start;
-    this.define({ start: begin, step, inverse, result, ...optionsOf(title, options, step.length - 1) });
+    const finish = (total: unknown): unknown => storable(result(total));
+    this.define({
+      start: begin,
+      step,
+      inverse,
+      result: finish,
+      ...optionsOf(title, options, step.length - 1),
+    });
   }
 
   location(schema = 'main'): string | null {

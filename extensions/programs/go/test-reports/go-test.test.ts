@@ -132,6 +132,13 @@ it.each([
   expect(testVerdict(packages).isComplete).toBe(isComplete);
 });
 
+it('marks the lines that frame a test', () => {
+  const output = ['=== RUN   TestOk', 'a log line', '--- PASS: TestOk (0.00s)'];
+  const events = testEvents(tested({ ...PASSED, shown: { ...PASSED.shown, output } }));
+  const lines = events.filter(({ Action, Test }) => Action === 'output' && Test !== undefined);
+  expect(lines.map((line) => 'OutputType' in line && line.OutputType)).toEqual(['frame', false, 'frame']);
+});
+
 it("gives Go's tools a test that is not run as a skipped one", () => {
   const actions = testEvents(tested(PASSED, NOT_RUN)).flatMap(({ Action, Test = 'app' }) =>
     Action === 'output' ? [] : `${Action} ${Test}`,

@@ -10,6 +10,8 @@ export interface TestEvent {
   readonly Package: string;
   readonly Test?: string;
   readonly Output?: string;
+  /** Set for the lines with which Go frames a test. The lines of `t.Error` are not told apart from other output. */
+  readonly OutputType?: 'frame';
   /** In seconds of real time. */
   readonly Elapsed?: number;
   /** On the last event of a package that cannot be built: the `ImportPath` of the events with the errors. */
@@ -105,6 +107,8 @@ function eventsOfTest(Package: string, test: TestResult): readonly TestEvent[] {
   ];
 }
 
-function outputOf(line: string): Pick<TestEvent, 'Action' | 'Output'> {
-  return { Action: 'output', Output: `${line}\n` };
+const FRAME = /^(?:=== (?:RUN|PAUSE|CONT|NAME) |\s*--- (?:PASS|FAIL|SKIP): )/;
+
+function outputOf(line: string): Pick<TestEvent, 'Action' | 'Output' | 'OutputType'> {
+  return { Action: 'output', Output: `${line}\n`, ...(FRAME.test(line) && { OutputType: 'frame' }) };
 }

@@ -29,6 +29,8 @@ const logsOfApp = (code: string, command = 'node app.js') =>
 
 /** One refused option of each API, and code that sets it. */
 const USES: Record<keyof typeof REFUSED_OPTIONS, readonly [option: string, code: string]> = {
+  'child_process.fork': ['execPath', "require('child_process').fork('child.js', { execPath: '/bin/bun' })"],
+  'fs.readFile': ['buffer', "require('fs').readFileSync('app.js', { buffer: Buffer.alloc(999) })"],
   'dns.Resolver': ['maxTimeout', "new (require('dns').Resolver)({ maxTimeout: 5 })"],
   'fs.watch': ['ignore', "require('fs').watch('.', { ignore: '*.log' })"],
   'http.Agent': ['proxyEnv', "new (require('http').Agent)({ proxyEnv: { HTTP_PROXY: 'http://proxy' } })"],
@@ -64,6 +66,7 @@ it.each([
     `const s = ${UDP}; s.bind(1, () => (s.setBroadcast(true), s.send('', 1, '10.0.0.255')))`,
     'a UDP broadcast',
   ],
+  [`${UDP}.bind(5353); ${UDP}.bind(5353)`.replaceAll('reuseAddr', 'reusePort'), 'a second UDP socket'],
   [`new (require('vm').Script)('import("a")', ${HOOK})`, 'importModuleDynamically'],
   [
     "require('child_process').spawn('node', ['child.js', '>', 'out'], { shell: true })",
@@ -86,6 +89,7 @@ it.each([
   "new (require('http').Agent)({ proxyEnv: process.env })",
   "require('http2').connect('http://localhost', { maxSessionMemory: 100 }).on('error', () => {})",
   `${UDP}.bind(5353)`,
+  "require('child_process').fork('child.js', { execPath: process.execPath })",
   "require('net').createServer().listen({ port: 80, reusePort: true })",
   `new (require('vm').Script)('1', ${HOOK})`,
   "require('child_process').spawn('node child.js', { shell: true, detached: true, uid: process.getuid() })",
@@ -109,9 +113,20 @@ it('refuses an option of node that changes behaviour', async () => {
   );
 });
 
+it.each(['--experimental-transform-types', '--trace-nothing'])('refuses %s, as Node does', async (option) => {
+  await expect(logsOfApp('', `node ${option} app.js`)).rejects.toThrow(`has no option ${option}`);
+});
+
+it('refuses a proxy from the variables, but only if Node would use one', async () => {
+  const [enabled, proxy] = ['NODE_USE_ENV_PROXY=1', 'HTTP_PROXY=http://proxy'];
+  await expect(logsOfApp('', `${enabled} ${proxy} node app.js`)).rejects.toThrow('NODE_USE_ENV_PROXY');
+  for (const variable of [enabled, proxy])
+    expect(await logsOfApp("console.log('done')", `${variable} node app.js`)).toEqual(['done']);
+});
+
 it('accepts the options of node for debugging and tuning', async () => {
   const command =
-    'node --inspect --max_old_space_size=100 --stack-size=2000 --dns-result-order=ipv4first app.js';
+    'node --inspect --disable-sigusr1 --max_old_space_size=100 --stack-size=2000 --dns-result-order=ipv4first app.js';
   expect(await logsOfApp("console.log('done')", command)).toEqual(['done']);
 });
 

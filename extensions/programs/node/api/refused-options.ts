@@ -1,3 +1,4 @@
+import { program } from '../../runtime/current.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 
 /** Whether a value of an option that is not simulated can change what the program does. */
@@ -16,11 +17,12 @@ const namesProxy = (variables: unknown): boolean =>
   );
 
 /**
- * The options that Node documents and the simulation lacks, by API. Those that change only bytes on the wire,
- * diagnostics or the use of memory are left out, as are those without an effect on Linux, such as `windowsHide`.
+ * The options that Node documents and the simulation lacks, by API. `testing/option-table.ts` lists the others.
  */
 export const REFUSED_OPTIONS = {
+  'child_process.fork': { execPath: (path) => path !== program().process.argv[0] },
   'dns.Resolver': { maxTimeout: always },
+  'fs.readFile': { buffer: always },
   'fs.watch': {
     ignore: always,
     maxQueue: limit(2048),
@@ -33,9 +35,11 @@ export const REFUSED_OPTIONS = {
     http1Options: always,
     maxOriginSetSize: limit(128),
     maxOutstandingPings: limit(10),
+    maxOutstandingSettings: limit(10),
     maxSessionInvalidFrames: limit(1000),
     maxSessionRejectedStreams: limit(100),
     maxSettings: limit(32),
+    origins: always,
     remoteCustomSettings: always,
   },
   'net.Socket': { fd: always },
@@ -57,4 +61,10 @@ export function refuseOptions(api: keyof typeof REFUSED_OPTIONS, given: unknown)
     if ((options[name] as Matters)(value))
       unsupported(`the option ${name} of ${api}`, 'Leave it out in the simulation.', refuseOptions);
   }
+}
+
+/** Ends the run if a program's variables tell Node to send its requests through a proxy. */
+export function refuseEnvProxy(env: Readonly<Record<string, string>>): void {
+  if (env['NODE_USE_ENV_PROXY'] === '1' && namesProxy(env))
+    unsupported('the variable NODE_USE_ENV_PROXY', 'Leave it out in the simulation.', refuseEnvProxy);
 }

@@ -1,5 +1,5 @@
 import crypto from 'node:crypto';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { logsOfCode } from '../testing/in-program.ts';
 
 /** Code that logs what Node would take from the real clock or random generator, by whether this Node has the API. */
@@ -16,6 +16,48 @@ const SOURCES = [
     'new Console',
     true,
     'const own = new console.Console(process.stdout); own.time(); setTimeout(own.timeEnd, 100)',
+  ],
+  [
+    'the files of a form',
+    true,
+    `const form = new FormData();
+     form.set('a', new Blob(['a']));
+     const files = [form.get('a'), new (require('buffer').File)([], 'b'), new (form.get('a').constructor)([], 'c')];
+     new Response(form).formData().then((read) => console.log([...files, read.get('a')]))`,
+  ],
+  ['an inspected event', true, "console.log(new Event('a'), new CustomEvent('b'))"],
+  [
+    'the class of a signal',
+    true,
+    'AbortSignal.abort().constructor.timeout(500).onabort = () => console.log(Date.now()); setTimeout(() => {}, 600)',
+  ],
+  [
+    'an imported histogram',
+    true,
+    `const { createHistogram, importHistogram } = require('perf_hooks');
+     const histogram = importHistogram(createHistogram().export());
+     histogram.recordDelta();
+     setTimeout(() => console.log(histogram.recordDelta(), histogram.max), 100)`,
+  ],
+  [
+    'a key that is exported with a passphrase',
+    true,
+    `const { privateKey } = require('crypto').generateKeyPairSync('ec', { namedCurve: 'P-256' });
+     for (const type of ['pkcs8', 'sec1'])
+       console.log(privateKey.export({ type, format: 'pem', cipher: 'aes-128-cbc', passphrase: 'a' }))`,
+  ],
+  [
+    'each kind of vm context',
+    true,
+    `const vm = require('vm');
+     for (const given of [vm.constants.DONT_CONTEXTIFY, Object.freeze({}), new Proxy({}, {}), Object.create(null)])
+       console.log(vm.runInNewContext('[Date.now(), Math.random(), Temporal.Now.instant()].join()', given))`,
+  ],
+  [
+    'a hybrid key',
+    true,
+    `crypto.subtle.generateKey('MLKEM768-X25519', true, ['decapsulateBits'])
+       .then(({ publicKey }) => crypto.subtle.exportKey('jwk', publicKey)).then(({ pub }) => console.log(pub))`,
   ],
   ['randomUUIDv7', 'randomUUIDv7' in crypto, "console.log(require('crypto').randomUUIDv7())"],
   ['Temporal.Now', 'Temporal' in globalThis, 'console.log(String(Temporal.Now.instant()))'],
@@ -51,6 +93,15 @@ it.for(SOURCES)('gives the same result in each run for %s', async ([, exists, co
   const first = await logsOfCode(code);
   expect(first).not.toEqual([]);
   expect(await logsOfCode(code)).toEqual(first);
+});
+
+it("keeps the host's colours out of an assertion's message", async () => {
+  vi.stubEnv('FORCE_COLOR', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const code =
+    "try { require('assert').deepStrictEqual([1], [2]) } catch (error) { console.log(JSON.stringify(error.message)) }";
+  expect(await logsOfCode(code)).toEqual([expect.stringContaining('+ actual - expected')]);
+  expect(process.env['FORCE_COLOR']).toBe('1');
 });
 
 it.runIf('encapsulate' in crypto)(

@@ -1,5 +1,6 @@
 import real from 'node:child_process';
 import { promisify } from 'node:util';
+import { refuseOptions } from '../api/refused-options.ts';
 import { program } from '../../runtime/current.ts';
 import { pathOf } from '../fs/arguments.ts';
 import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
@@ -19,6 +20,7 @@ export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.findLast((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
+  refuseOptions('child_process.fork', options);
   const { files } = program();
   const stdio = normalizeStdio(options.stdio, options.silent === true ? 'pipe' : 'inherit');
   const path = pathOf(file, 'modulePath');

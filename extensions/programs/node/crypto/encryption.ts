@@ -7,6 +7,8 @@ import { seededBytes } from './seeded-bytes.ts';
 export interface EncryptionOptions {
   readonly padding?: number;
   readonly oaepHash?: string;
+  /** The hash of the mask. Default: `oaepHash`. */
+  readonly mgf1Hash?: string;
   readonly oaepLabel?: NodeJS.ArrayBufferView | ArrayBuffer;
 }
 
@@ -22,10 +24,11 @@ export function rsaEncrypt(key: KeyObject, message: Buffer, options: EncryptionO
     return rawRsa(key, Buffer.concat([Buffer.from([2]), filling, Buffer.alloc(1), message]));
   }
   if (padding !== RSA_PKCS1_OAEP_PADDING) return rawRsa(key, message);
+  const { mgf1Hash = oaepHash } = options;
   const label = ArrayBuffer.isView(oaepLabel) ? oaepLabel : new Uint8Array(oaepLabel);
   const head = crypto.createHash(oaepHash).update(label).digest();
   const filling = Buffer.alloc(size - message.length - 2 * head.length - 2);
   const seed = seededBytes(head.length);
-  const block = applyMgf1Mask(Buffer.concat([head, filling, Buffer.from([1]), message]), seed, oaepHash);
-  return rawRsa(key, Buffer.concat([applyMgf1Mask(seed, block, oaepHash), block]));
+  const block = applyMgf1Mask(Buffer.concat([head, filling, Buffer.from([1]), message]), seed, mgf1Hash);
+  return rawRsa(key, Buffer.concat([applyMgf1Mask(seed, block, mgf1Hash), block]));
 }

@@ -1,5 +1,4 @@
 import crypto from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
 import { elementAt } from './der.ts';
 import { bytesToBigInt } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
@@ -12,19 +11,19 @@ export interface Encoding {
   readonly passphrase?: string | Buffer;
 }
 
-const exportOf = (key: KeyObject, encoding: object): Buffer | string =>
-  key.export(encoding as { type: 'pkcs8'; format: 'der' });
-
-/** Exports a private key. With a passphrase, the salt and IV come from the seed. */
-export function exportPrivateKey(key: KeyObject, encoding: Encoding): Buffer | string {
-  const { type, format, cipher, passphrase } = encoding;
-  const example = exportOf(key, encoding);
+/** Exports a private key, given Node's `export` for it. With a passphrase, the salt and IV come from the seed. */
+export function exportPrivateKey(
+  exportAs: (encoding: object) => Buffer | string,
+  encoding: Encoding,
+): Buffer | string {
+  const example = exportAs(encoding);
+  const { type, format, cipher, passphrase } = Object(encoding) as Encoding;
   if (cipher === undefined || cipher === null || passphrase === undefined) return example;
   const { name = cipher, keyLength = 0 } = crypto.getCipherInfo(cipher) ?? {};
   const secret = Buffer.from(passphrase);
   if (type !== 'pkcs8')
-    return encryptLegacyPem(exportOf(key, { type, format: 'der' }), String(example), secret, name);
-  const der = exportOf(key, { type, format: 'der', cipher, passphrase }) as Buffer;
+    return encryptLegacyPem(exportAs({ type, format: 'der' }), String(example), secret, name);
+  const der = exportAs({ type, format: 'der', cipher, passphrase }) as Buffer;
   const [salt, rounds] = [elementAt(der, 0, 0, 1, 0, 1, 0), elementAt(der, 0, 0, 1, 0, 1, 1)];
   const iv = elementAt(der, 0, 0, 1, 1, 1);
   salt.content.set(seededBytes(salt.content.length));
@@ -36,7 +35,7 @@ export function exportPrivateKey(key: KeyObject, encoding: Encoding): Buffer | s
     keyLength,
     'sha256',
   );
-  const plain = exportOf(key, { type, format: 'der' });
+  const plain = exportAs({ type, format: 'der' });
   elementAt(der, 0, 1).content.set(encrypt(plain, name, derived, iv.content));
   return format === 'der' ? der : pem('ENCRYPTED PRIVATE KEY', [], der);
 }

@@ -1,7 +1,6 @@
 import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
-import { exportPrivateKey } from './exported-keys.ts';
 import type { Encoding } from './exported-keys.ts';
 import { MIN_PRIME_BITS } from './key-exchange.ts';
 import { newKeyPair } from './key-pairs.ts';
@@ -72,7 +71,7 @@ export function generateKeyPairSync(type: string, options?: PairOptions): KeyPai
   );
   return {
     publicKey: publicKeyEncoding ? publicKey.export(publicKeyEncoding as { format: 'jwk' }) : publicKey,
-    privateKey: privateKeyEncoding ? exportPrivateKey(privateKey, privateKeyEncoding) : privateKey,
+    privateKey: privateKeyEncoding ? privateKey.export(privateKeyEncoding as { format: 'jwk' }) : privateKey,
   };
 }
 

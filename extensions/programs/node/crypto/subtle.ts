@@ -137,6 +137,7 @@ async function generateKey(
     );
   }
   const found = example.privateKey.algorithm as Algorithm;
+  if (found.name.startsWith('MLKEM')) return hybridKeyPair(example, isExtractable);
   const { type, options } = keyPairArguments(found, modulusLength);
   const { publicKey, privateKey } = newKeyPair(type, options);
   const importAs = (
@@ -157,6 +158,17 @@ async function generateKey(
       (usage) => !PUBLIC_KEY_USAGES.includes(usage),
     ),
   };
+}
+
+/** The size of the seed from which both parts of a hybrid key are derived, in bytes. */
+const HYBRID_SEED_BYTES = 32;
+
+/** Returns a seeded key pair like one of a hybrid algorithm, such as `MLKEM768-X25519`, which has no `KeyObject`. */
+async function hybridKeyPair(example: webcrypto.CryptoKeyPair, isExtractable: boolean): Promise<unknown> {
+  const { algorithm, usages } = example.privateKey;
+  const seed = new Uint8Array(seededBytes(HYBRID_SEED_BYTES));
+  const privateKey = await real.importKey('raw-seed', seed, algorithm, isExtractable, usages);
+  return { publicKey: await real.getPublicKey(privateKey, example.publicKey.usages), privateKey };
 }
 
 /**

@@ -1,6 +1,7 @@
 import real from 'node:diagnostics_channel';
 import type { ChannelListener } from 'node:diagnostics_channel';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** The part of a diagnostics channel's interface that the simulator uses. */
 interface Channel {
@@ -52,9 +53,16 @@ export function subscribeTo<M>(name: string | symbol, listener: (message: M) => 
   };
 }
 
+const ownChannels = new ProgramLocal(() => new Map<string | symbol, Channel>());
+
+/** Whether the current program has created any channel. */
+export function usesChannels(): boolean {
+  return ownChannels.get().size > 0;
+}
+
 /** Creates the simulated `node:diagnostics_channel`. Its channels are private to one start of a program. */
 export function diagnosticsChannelModule(): object {
-  const channels = new Map<string | symbol, Channel>();
+  const channels = ownChannels.get();
   const createChannel = (name: string | symbol): Channel => {
     // Subscribe first: the program's new channel replaces Node's in the registry.
     if (BUILT_IN_CHANNELS.test(String(name)))

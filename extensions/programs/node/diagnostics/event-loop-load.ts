@@ -101,5 +101,6 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
   return Object.assign(histogram, {
     enable: () => set(program().kernel.now),
     disable: () => set(null),
+    [Symbol.dispose]: () => void set(null),
   });
 }

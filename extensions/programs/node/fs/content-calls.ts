@@ -1,3 +1,4 @@
+import { refuseOptions } from '../api/refused-options.ts';
 import { fsConstants } from '../../os/linux/constants.ts';
 import type { SyncScope } from '../../os/disk/journal.ts';
 import { systemError } from '../../os/disk/system-error.ts';
@@ -134,6 +135,7 @@ export const contentCalls = withDiskUses({
   },
   readFile: (path: unknown, given?: unknown): Action<string | Buffer> => {
     const options = optionsOf(given);
+    refuseOptions('fs.readFile', options);
     const flags = flagsOf(options.flag);
     if (isDescriptor(path)) return () => decode(readAll(path), options);
     const at = pathOf(path);

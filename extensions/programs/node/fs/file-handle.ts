@@ -7,6 +7,7 @@ import { withCode, expectObject } from '../internal/argument-errors.ts';
 import { optionsOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { callAsync, fdatasyncAsync, fsyncAsync } from './async-calls.ts';
+import { abortable } from './abortable.ts';
 import type { AnyStats } from './stats.ts';
 import { fileStreams } from './streams.ts';
 import type { FileStreams } from './streams.ts';
@@ -140,7 +141,9 @@ export class FileHandle extends EventEmitter {
   }
 
   stat(options?: object): Promise<AnyStats> {
-    return this.runOperation('fstat', async (fd) => callAsync(calls.fstat(fd, options)));
+    return this.runOperation('fstat', async (fd) =>
+      abortable(options, () => callAsync(calls.fstat(fd, options))),
+    );
   }
 
   truncate(size?: number): Promise<void> {

@@ -10,6 +10,7 @@ import {
   expectObject,
   invalidType,
 } from '../internal/argument-errors.ts';
+import { abortableCallback } from './abortable.ts';
 import { pathOf, secondsOf } from './arguments.ts';
 import { toCallbackForm, asyncToCallbackForm } from './callback-api.ts';
 import { calls } from './calls.ts';
@@ -132,13 +133,13 @@ const callbacks = {
   fchmod: toCallbackForm(calls.fchmod, { ...TWO, isCheckedLast }),
   fchown: toCallbackForm(calls.fchown, { ...THREE, isCheckedLast }),
   fdatasync: asyncToCallbackForm(fdatasyncAsync, calls.fdatasync, ONE),
-  fstat: toCallbackForm(calls.fstat, ONE_OR_TWO),
+  fstat: abortableCallback(toCallbackForm(calls.fstat, ONE_OR_TWO)),
   fsync: asyncToCallbackForm(fsyncAsync, calls.fsync, ONE),
   ftruncate: toCallbackForm(calls.ftruncate, { ...ONE_OR_TWO, isCheckedLast }),
   futimes: toCallbackForm(calls.futimes, { ...THREE, isCheckedLast }),
   lchown: toCallbackForm(calls.lchown, THREE),
   link: toCallbackForm(calls.link, TWO),
-  lstat: toCallbackForm(calls.lstat, ONE_OR_TWO),
+  lstat: abortableCallback(toCallbackForm(calls.lstat, ONE_OR_TWO)),
   lutimes: toCallbackForm(calls.lutimes, THREE),
   mkdir: toCallbackForm(calls.mkdir, ONE_OR_TWO),
   mkdtemp: toCallbackForm(calls.mkdtemp, ONE_OR_TWO),
@@ -155,7 +156,7 @@ const callbacks = {
   rename: toCallbackForm(calls.rename, TWO),
   rm: toCallbackForm(calls.rm, { ...ONE_OR_TWO, isCheckedLast }),
   rmdir: toCallbackForm(calls.rmdir, ONE_OR_TWO),
-  stat: toCallbackForm(calls.stat, ONE_OR_TWO),
+  stat: abortableCallback(toCallbackForm(calls.stat, ONE_OR_TWO)),
   statfs: toCallbackForm(calls.statfs, ONE_OR_TWO),
   symlink: toCallbackForm(calls.symlink, { after: 0 }),
   truncate: toCallbackForm(truncate, { ...ONE_OR_TWO, isCheckedLast }),

@@ -12,7 +12,7 @@ import { mayChangeOwner } from '../process/process-users.ts';
 const statsFor = (node: Inode, isBigInt: boolean): AnyStats =>
   statsOf(node, files().storeOf(node).volume.linkCountOf(node.id), isBigInt);
 
-/** The options of the `stat` family. Node reads only these two properties, and does not validate them. */
+/** The options of the `stat` family. Node does not validate them. `abortable.ts` adds `signal`. */
 export interface StatOptions {
   readonly bigint?: unknown;
   readonly throwIfNoEntry?: unknown;

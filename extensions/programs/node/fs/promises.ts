@@ -1,5 +1,6 @@
 import { fsConstants } from '../../os/linux/constants.ts';
 import { withCode } from '../internal/argument-errors.ts';
+import { abortable } from './abortable.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { copy } from './copy.ts';
@@ -51,7 +52,8 @@ export const promises = {
     ),
   lchown: toPromiseForm(calls.lchown),
   link: toPromiseForm(calls.link),
-  lstat: toPromiseForm(calls.lstat),
+  lstat: (path: unknown, options?: object): Promise<unknown> =>
+    abortable(options, () => toPromiseForm(calls.lstat)(path, options)),
   lutimes: toPromiseForm(calls.lutimes),
   mkdir: toPromiseForm(calls.mkdir),
   mkdtemp: toPromiseForm(calls.mkdtemp),
@@ -64,7 +66,8 @@ export const promises = {
   rename: toPromiseForm(calls.rename),
   rm: toPromiseForm(calls.rm),
   rmdir: toPromiseForm(calls.rmdir),
-  stat: toPromiseForm(calls.stat),
+  stat: (path: unknown, options?: object): Promise<unknown> =>
+    abortable(options, () => toPromiseForm(calls.stat)(path, options)),
   statfs: toPromiseForm(calls.statfs),
   symlink: toPromiseForm(calls.symlink),
   truncate: toPromiseForm((path: unknown, size?: unknown) =>

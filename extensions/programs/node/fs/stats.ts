@@ -162,6 +162,7 @@ class StatFs {
 export const FILE_SYSTEM = {
   type: 61267,
   bsize: BLOCK_SIZE,
+  frsize: BLOCK_SIZE,
   blocks: 2 ** 22,
   bfree: 2 ** 21,
   bavail: 2 ** 21,

@@ -3,8 +3,7 @@ import { BroadcastChannel } from '../children/broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
 import { webCrypto } from '../crypto/crypto.ts';
 import { SimulatedDate, SimulatedMath, performance } from '../timers/date.ts';
-import { SimulatedFile } from '../timers/dated-objects.ts';
-import { SimulatedAbortSignal, fetch } from '../http/fetch.ts';
+import { fetch } from '../http/fetch.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 import { watchInEveryRun } from '../../runtime/isolation/builtin-changes.ts';
 import { withFreeNames } from '../../runtime/isolation/free-names.ts';
@@ -49,13 +48,11 @@ const navigator = {
  * A value that each start needs a copy of belongs in `own`, in {@link globalObject}, which takes precedence.
  */
 const REPLACEMENTS = {
-  AbortSignal: SimulatedAbortSignal,
   Atomics: SimulatedAtomics,
   BroadcastChannel,
   CompressionStream,
   Date: SimulatedDate,
   DecompressionStream,
-  File: SimulatedFile,
   FinalizationRegistry: SimulatedFinalizationRegistry,
   Function: SimulatedFunction,
   Math: SimulatedMath,
@@ -103,7 +100,7 @@ const SHARED =
   WritableStreamDefaultWriter TextDecoder TextDecoderStream TextEncoder TextEncoderStream URL URLSearchParams AbortController Event
   EventTarget CustomEvent MessageEvent CloseEvent DOMException FormData Headers Request Response queueMicrotask
   CryptoKey Crypto SubtleCrypto Performance Navigator Storage URLPattern ErrorEvent QuotaExceededError Float16Array SuppressedError
-  DisposableStack AsyncDisposableStack`.split(/\s+/);
+  DisposableStack AsyncDisposableStack AbortSignal File`.split(/\s+/);
 
 /** Globals that Node defines as accessors. */
 const ACCESSOR_GLOBALS = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];

@@ -31,6 +31,7 @@ const LOCALE_VARIABLES = [
  */
 function createContext(given?: unknown, options?: object): Context {
   if (typeof given === 'object' && given !== null && real.isContext(given)) return given;
+  const own = PROGRAM_GLOBALS.filter((name) => Object.hasOwn(Object(given) as object, name));
   const context = (real.createContext as (...values: unknown[]) => Context)(
     given === undefined ? {} : given,
     options,
@@ -38,7 +39,7 @@ function createContext(given?: unknown, options?: object): Context {
   const scope = program().global;
   const global = real.runInContext('globalThis', context) as object;
   for (const name of PROGRAM_GLOBALS)
-    if (name in scope && !Object.hasOwn(context, name))
+    if (name in scope && !own.includes(name))
       Object.defineProperty(global, name, {
         value: Reflect.get(scope, name) as unknown,
         writable: true,
@@ -47,6 +48,17 @@ function createContext(given?: unknown, options?: object): Context {
   const prepare = real.compileFunction(LOCALE_DEPENDENT, ['given', 'own'], { parsingContext: context });
   Reflect.apply(prepare, undefined, [LOCALE_VARIABLES, { Number, BigInt, String }]);
   return context;
+}
+
+/** Creates the context of `runInNewContext`, whose options include those of the context. */
+function newContextFor(given: unknown, options: unknown): Context {
+  const {
+    contextName: name,
+    contextOrigin: origin,
+    contextCodeGeneration: codeGeneration,
+    microtaskMode,
+  } = Object(options) as real.RunningScriptInNewContextOptions;
+  return createContext(given, { name, origin, codeGeneration, microtaskMode });
 }
 
 /**
@@ -118,7 +130,7 @@ class Script {
   }
 
   runInNewContext(given?: object, options?: RunningCodeOptions): unknown {
-    return this.runInContext(createContext(given), options);
+    return this.runInContext(newContextFor(given, options), options);
   }
 
   createCachedData(): Buffer {
@@ -157,7 +169,7 @@ export const vm = {
     runWithTimeout(options, (given) => real.runInContext(code, context, given as RunningCodeOptions)),
   runInNewContext: (code: string, given?: object, options?: RunningCodeOptions | string): unknown =>
     runWithTimeout(options, (all) =>
-      real.runInContext(code, createContext(given), all as RunningCodeOptions),
+      real.runInContext(code, newContextFor(given, options), all as RunningCodeOptions),
     ),
   runInThisContext: (code: string, options?: RunningCodeOptions | string): unknown =>
     new Script(code, options).runInThisContext(typeof options === 'string' ? undefined : options),

@@ -12,6 +12,8 @@ import { fetchPool } from './client/client-pool.ts';
 import { dispatch, globalDispatcher } from './dispatcher.ts';
 import type { Dispatcher, OutgoingRequest } from './dispatcher.ts';
 import { hasIntegrity } from './integrity.ts';
+import { PublishedRequest } from './request-channels.ts';
+import { usesChannels } from '../diagnostics/diagnostics-channel.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
@@ -215,21 +217,28 @@ function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise
     if (!/^https?:$/.test(url.protocol)) throw fetchError(new Error(`unknown scheme ${url.protocol}`));
     let response: ClientResponse | null = null;
     const start = timeOfRequest();
+    const published = usesChannels() ? new PublishedRequest(sent) : null;
     const abort = (): void => {
       const reason = signal?.reason as Error;
+      published?.ended(reason);
       response?.body.fail(reason);
       reject(reason);
       connection?.close();
     };
     const connection = fetchPool.get().send(url, {
       method,
-      bytes: serializeRequest(sent),
+      bytes: serializeRequest(published === null ? sent : { ...sent, headers: published.allHeaders() }),
       onResponse(begun) {
         response = begun;
+        published?.responded(begun);
         resolve(begun);
       },
-      failed: (error) => reject(fetchError(error)),
+      failed(error) {
+        published?.ended(error);
+        reject(fetchError(error));
+      },
       ended() {
+        if (response !== null) published?.ended(response.body.error);
         signal?.removeEventListener('abort', abort);
         if (response !== null)
           recordFetchTiming(url.href, start, { bytes: response.body.bytes, status: response.status });
@@ -273,12 +282,6 @@ function serializeHeaders(headers: Readonly<Record<string, string>>): string {
 function fetchError(cause: Error): TypeError {
   return new TypeError('fetch failed', { cause });
 }
-
-/** `AbortSignal`, with timeouts on the program's clock. */
-export const SimulatedAbortSignal = new Proxy(AbortSignal, {
-  get: (real, key, receiver) =>
-    key === 'timeout' ? timeoutSignal : (Reflect.get(real, key, receiver) as unknown),
-});
 
 /** Implements `AbortSignal.timeout` on the program's clock. */
 export function timeoutSignal(ms: number): AbortSignal {

@@ -60,7 +60,8 @@ export class ClientHttp2Session extends Http2Session {
       if (headers[':path'] !== undefined) throw http2Error('ERR_HTTP2_CONNECT_PATH');
     }
     if (options.endStream !== undefined) expectBoolean('options.endStream', options.endStream);
-    const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, REQUEST_PSEUDO_HEADERS), options);
+    const fields = fieldsOf(headers, REQUEST_PSEUDO_HEADERS, this.allowsRepeatedFields);
+    const stream = new ClientHttp2Stream(this, headers, fields, options);
     if (refusal !== null) {
       process.nextTick(() => stream.destroy(http2Error(refusal)));
       return stream;

@@ -49,7 +49,7 @@ export class ServerHttp2Stream extends Http2Stream {
       throw withCode(new RangeError(`Invalid status code: ${status}`), 'ERR_HTTP2_STATUS_INVALID');
     headers[':status'] = status;
     if (options.sendDate !== false) headers['date'] ??= dateHeader();
-    const fields = fieldsOf(headers, [':status']);
+    const fields = fieldsOf(headers, [':status'], this.session?.allowsRepeatedFields);
     const isEmpty = options.endStream === true || BODYLESS_STATUSES.includes(status) || this.headRequest;
     this.headersSent = true;
     this.sentHeaders = headers;
@@ -75,7 +75,7 @@ export class ServerHttp2Stream extends Http2Stream {
         );
       sent[':status'] = status;
     }
-    const fields = fieldsOf(sent, [':status']);
+    const fields = fieldsOf(sent, [':status'], this.session?.allowsRepeatedFields);
     this.sentInfoHeaders.push(sent);
     this.sendHeaders(fields, false);
   }

@@ -53,6 +53,8 @@ export interface SessionOptions extends LimitOptions {
   readonly settings?: Partial<Settings>;
   /** Max concurrent streams until the server's SETTINGS arrive. */
   readonly peerMaxConcurrentStreams?: number;
+  readonly connectionWindowSize?: number;
+  readonly strictSingleValueFields?: boolean;
 }
 
 type PingDone = (error: Error | null, duration: number, payload: Buffer) => void;
@@ -130,6 +132,11 @@ export abstract class Http2Session extends EventEmitter {
 
   get socket(): object | undefined {
     return this.destroyed ? undefined : this.guardedSocket;
+  }
+
+  /** Whether a header that has a single value may be sent with several. */
+  get allowsRepeatedFields(): boolean {
+    return this.options.strictSingleValueFields === false;
   }
 
   get pendingSettingsAck(): boolean {
@@ -323,6 +330,7 @@ export abstract class Http2Session extends EventEmitter {
     this.encrypted = transport.encrypted === true;
     this.alpnProtocol = this.encrypted ? transport.alpnProtocol : 'h2c';
     this.settings({ ...options.settings });
+    if (options.connectionWindowSize !== undefined) this.setLocalWindowSize(options.connectionWindowSize);
     transport.on('data', (data: Buffer) => this.handleData(data));
     process.nextTick(() => this.emit('connect', this, transport));
   }

@@ -106,7 +106,7 @@ export abstract class Http2Stream extends Duplex {
     if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
     if (this.sentTrailers !== undefined) throw http2Error('ERR_HTTP2_TRAILERS_ALREADY_SENT');
     if (!this.areTrailersReady) throw http2Error('ERR_HTTP2_TRAILERS_NOT_READY');
-    const fields = fieldsOf(headers, []);
+    const fields = fieldsOf(headers, [], this.session?.allowsRepeatedFields);
     this.sentTrailers = headers;
     this.waitsForTrailers = false;
     if (fields.length === 0) this.sendEnd();

@@ -28,6 +28,7 @@ interface ListenOptions {
   /** The file descriptor of an already open socket to listen on. */
   readonly fd?: number;
   readonly backlog?: number;
+  readonly exclusive?: boolean;
   readonly ipv6Only?: boolean;
   readonly reusePort?: boolean;
   readonly signal?: AbortSignal;
@@ -194,7 +195,8 @@ export class Listener {
     this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
     const flags = {
       isIpv6Only: options.ipv6Only === true,
-      isShared: currentClusterWorker() !== undefined || options.reusePort === true,
+      isShared:
+        (currentClusterWorker() !== undefined && options.exclusive !== true) || options.reusePort === true,
     };
     const { signal } = options;
     const close = (): void => void server.close();
@@ -265,7 +267,7 @@ export class Listener {
    * ports.
    */
   private open(requestedPort: number | string, binding: Binding): number | string | null {
-    const worker = currentClusterWorker();
+    const worker = binding.isShared === true ? currentClusterWorker() : undefined;
     const isAny = worker !== undefined && requestedPort === 0;
     const shared = isAny ? worker.anyPorts[worker.anyPortRequests] : undefined;
     const accept = inServersContext(

@@ -25,8 +25,8 @@ const MAX_BUFFER = 2 ** 22;
 /** The minimum sizes of a UDP socket's receive buffer and send buffer, in bytes. */
 const MIN_BUFFERS = [2304, 4608];
 const MAX_TTL = 255;
-/** The flags of `uv_udp_bind`. Either of `reuse` lets sockets share an address. */
-const BIND = { ipv6Only: 1, reuse: 4 | 256 };
+/** The flags of `uv_udp_bind`. `reuse` has `UV_UDP_REUSEADDR`, and `UV_UDP_REUSEPORT`, whose value depends on libuv. */
+const BIND = { ipv6Only: 1, reuse: 4 | 64 | 256 };
 
 interface Endpoint {
   readonly address: string;

@@ -1,10 +1,10 @@
+import { parseEnv } from 'node:util';
 import { Readable } from 'node:stream';
 import { format } from 'node:util';
 import { systemError } from '../../os/disk/system-error.ts';
 import { notify } from '../../os/processes/notify.ts';
 import { loadAddon } from '../../runtime/addons/load-addon.ts';
 import { ExitError, program } from '../../runtime/current.ts';
-import { parseEnvFile } from '../../../../platform/secrets/env-files.ts';
 import { log } from '../../runtime/log.ts';
 import {
   NON_TERMINATING_SIGNALS,
@@ -73,13 +73,19 @@ function kill(this: unknown, pid: unknown, given?: unknown): true {
   throw Object.assign(new Error(`kill ${code}`), { errno, code, syscall: 'kill' });
 }
 
-/**
- * Implements `process.loadEnvFile`: reads environment variables from a file, without overwriting those that
- * are already set.
- */
-export function loadEnvFile(path: unknown = '.env'): void {
+type EnvParser = (bytes: Buffer) => NodeJS.Dict<string>;
+
+/** Node's parser of env files, which accepts less than dotenv's. */
+export const parseAsNode: EnvParser = (bytes) => parseEnv(String(bytes));
+
+function loadEnvFile(path: unknown = '.env'): void {
+  loadVariables(path, parseAsNode);
+}
+
+/** Reads environment variables from a file, without overwriting those that are already set. */
+export function loadVariables(path: unknown, parse: EnvParser): void {
   const { env } = program().process;
-  for (const [name, value] of Object.entries(parseEnvFile(Buffer.from(sync.readFileSync(pathOf(path))))))
+  for (const [name, value] of Object.entries(parse(Buffer.from(sync.readFileSync(pathOf(path))))))
     if (!(name in env)) Object.assign(env, { [name]: value });
 }
 

@@ -193,8 +193,11 @@ const supportedExports = {
   convertALPNProtocols,
   createSecureContext,
   createServer: (...given: unknown[]): Server => new Server(...given),
-  getCACertificates: (type = 'default') =>
-    type === 'default' || type === 'extra' ? toPem(machineAuthorities()) : [],
+  getCACertificates: (type = 'default') => {
+    if (type === 'default' || type === 'extra') return toPem(machineAuthorities());
+    // The simulated machine has no certificates of its own, and Node throws for an unknown type.
+    return type === 'system' ? [] : tls.getCACertificates(type as 'bundled');
+  },
   getCiphers: tls.getCiphers,
   setDefaultCACertificates: (certificates: unknown) =>
     setDefaultAuthorities(parseCertificateOption(certificates)),

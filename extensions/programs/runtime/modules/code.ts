@@ -6,7 +6,7 @@ import { guardConstructors } from '../../node/globals/generated-code.ts';
 import { isProvided } from '../../node/modules.ts';
 import type { CodeMeter } from '../../../../platform/programs/code-meter.ts';
 import type { Invocation } from '../simulated-process.ts';
-import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
+import { patchSharedClasses } from '../patches/shared-classes.ts';
 import type { PatchedFiles } from '../../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ProjectFiles, ProjectView } from './project-files.ts';
@@ -150,7 +150,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   const others = [...replaced.values()].map((each) => modules.add(each));
   const covered = scanProject(modules, [file, ...preloaded, ...others], isProvided);
   guardConstructors();
-  patchEventTimeStamp();
+  patchSharedClasses();
   patchObjectUrls();
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();

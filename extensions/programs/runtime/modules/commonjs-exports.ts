@@ -13,8 +13,13 @@ export function commonJsExports(project: ProjectModules, path: string): readonly
   return names;
 }
 
+/** The names besides `default` under which `import` sees the whole `module.exports` of a module that is no ES module. */
+export function wholeExportsOf(path: string): readonly string[] {
+  return /^\/.*\.c?js$/.test(path) ? ['module.exports'] : [];
+}
+
 function findExports(project: ProjectModules, first: string): readonly string[] {
-  const names = new Set(['default']);
+  const names = new Set(['default', ...wholeExportsOf(first)]);
   const paths = new Set([first]);
   for (const path of paths) {
     if (/\.(?:json|node)$/.test(path)) continue;

@@ -1,3 +1,4 @@
+import { wholeExportsOf } from './commonjs-exports.ts';
 import type { CompiledModule } from './compile/compile-module.ts';
 import type { ImportEntry, ModuleInterface } from './compile/transformed-module.ts';
 import { addLiveExports, fillImported, isObject, newNamespace } from './interop.ts';
@@ -322,6 +323,7 @@ export class EsModules {
           target.exports,
           entry.kind === 'names' ? entry.names : this.host.visibleExports(target.path, record.path),
           this.host.usesInterop(record.path),
+          wholeExportsOf(target.path),
         );
     }
     return waits;
@@ -359,7 +361,13 @@ export class EsModules {
     const namespace =
       usesInterop && isObject(exports) && '__esModule' in exports ? newNamespace() : record.namespace;
     if (!('default' in namespace))
-      fillImported(namespace, exports, this.host.visibleExports(path, importer), usesInterop);
+      fillImported(
+        namespace,
+        exports,
+        this.host.visibleExports(path, importer),
+        usesInterop,
+        wholeExportsOf(path),
+      );
     return namespace;
   }
 }

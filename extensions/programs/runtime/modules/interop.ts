@@ -31,20 +31,21 @@ export function addLiveExports(target: object, source: unknown): void {
 }
 
 /**
- * Defines imported names from a CommonJS `module.exports` on `target`: those in `names`, or all if it is
- * null. As in Node, data properties keep their current values. A getter is called only when the name is used.
+ * Defines imported names from a CommonJS `module.exports` on `target`: those in `names`, or, if it is null,
+ * all and those in `more`. As in Node, data properties keep their current values. A getter is called only when the name is used.
  */
 export function fillImported(
   target: Namespace,
   exports: unknown,
   names: readonly string[] | null,
   usesInterop: boolean,
+  more: readonly string[] = [],
 ): void {
   const source = isObject(exports) ? exports : {};
   const isEsModule = transpiled.has(source) || (usesInterop && Boolean(source['__esModule']));
-  for (const name of names ?? [...new Set(['default', ...exportedNames(source)])].sort()) {
+  for (const name of names ?? [...new Set(['default', ...more, ...exportedNames(source)])].sort()) {
     const property = Object.getOwnPropertyDescriptor(source, name);
-    const isWhole = name === 'default' && !isEsModule;
+    const isWhole = name === 'module.exports' || (name === 'default' && !isEsModule);
     if (isWhole || (property !== undefined && 'value' in property && !isEsModule)) {
       const value: unknown = isWhole ? exports : property?.value;
       Object.defineProperty(target, name, { value, enumerable: true, configurable: true });

@@ -30,6 +30,8 @@ import { TYPESCRIPT_FILE } from './resolver.ts';
 import type { Entry, ProgramLoader } from './program-loader.ts';
 import { commonJsExports } from './commonjs-exports.ts';
 import { outsideProgram } from '../current.ts';
+import { sync } from '../../node/fs/sync.ts';
+import { wasmModuleText } from './wasm-module.ts';
 
 /** An entry module whose evaluation has begun. */
 export interface StartedEntry {
@@ -208,8 +210,20 @@ export class Loader implements ProgramLoader {
       return this.compile('/[data].mjs', type === 'json' ? `export default ${text}` : text);
     }
     if (!path.startsWith('/') || /\.(?:json|node)$/.test(path)) return null;
+    if (path.endsWith('.wasm'))
+      return this.project.compileText(path, wasmModuleText(sync.readFileSync(path) as Buffer), true);
     const code = this.compile(path);
-    return code.format === 'module' ? code : null;
+    if (code.format !== 'module') return null;
+    this.expectLoadable(path, code);
+    return code;
+  }
+
+  /** @throws the error of Node's type stripping, if the file needs a TypeScript loader and the program has none */
+  private expectLoadable(path: string, { nodeRejection }: CompiledModule): void {
+    if (nodeRejection === undefined || this.finder.hasLoader) return;
+    const { code, message, line } = nodeRejection;
+    const error = new SyntaxError(`${message} (${path}${line === undefined ? '' : `:${line}`})`);
+    throw code === undefined ? error : withCode(error, code);
   }
 
   private locate(specifier: string, importer: string, hasAttributes: boolean): ModuleLocation {
@@ -276,6 +290,7 @@ export class Loader implements ProgramLoader {
   }
 
   private runCommonJs(module: Module, path: string, code: CompiledModule): unknown {
+    this.expectLoadable(path, code);
     if (code.format === 'module') {
       module.exports = this.requireEsModule({ url: urlOf(path), path }, code);
       return undefined;

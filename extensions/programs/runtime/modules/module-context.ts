@@ -1,4 +1,5 @@
 import { simulatedEval } from '../../node/globals/generated-code.ts';
+import { unsupportedFunction } from '../../node/unsupported/unsupported.ts';
 import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
 import { program } from '../current.ts';
 import type { Linkage } from './es-modules.ts';
@@ -47,9 +48,12 @@ function nameDefault(declared: object): void {
   Object.defineProperty(declared, 'name', { value: 'default' });
 }
 
+const source = unsupportedFunction('import source', 'Read the file, and use WebAssembly.compile.');
+
 /** Creates a module's context. `own` holds the members that differ between modules. */
 export function moduleContext(
   own: Pick<ModuleContext, 'import' | 'meta' | 'require' | 'hit' | keyof Linkage>,
 ): ModuleContext {
+  Object.assign(own.import, { source });
   return { self, eval: simulatedEval, evalCode, evalCodeWith, written, nameDefault, ...own };
 }

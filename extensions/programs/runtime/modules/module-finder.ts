@@ -11,7 +11,7 @@ import type { Condition } from './resolver.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
 
 /** The extensions that `import` accepts. A file without one is JavaScript. */
-const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node))?$/;
+const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node|wasm))?$/;
 
 const isPath = (specifier: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$)/.test(specifier);
 

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { logsOf } from '../../testing/logs-of.ts';
@@ -56,6 +57,7 @@ const ACCEPTED = [
   "import data from './data.json' with { type: 'json' }; data.name.trim();",
   "await import('./data.json', { with: { type: 'json' } });",
   "import all, { seen } from './passed-on.cjs'; all.hidden.toFixed(seen);",
+  "import * as all from './plain.cjs'; all['module.exports'].hidden.toFixed();",
   "import { readFileSync } from 'fs'; await import(new URL('./greeting.js', import.meta.url));",
   `${REQUIRE} load('./data'); load('old/lib/part'); load('folder-main');`,
   "const __dirname = import.meta.dirname; if (typeof require !== 'undefined') throw new Error();",
@@ -129,16 +131,73 @@ it.each(['tsx app.js', 'node --import tsx app.js', 'node registers.js'])(
   },
 );
 
-it
-  .runIf(Reflect.get(process.features, 'typescript'))
-  .each([
-    "import './typed';",
-    "import { Count } from './typed.ts';",
-    "import { typed, type Count } from './typed.ts';",
-  ])('the command node treats TypeScript as Node does: %s', async (code) => {
+const ENUM = 'enum Status { Open }';
+
+it.each([
+  ENUM,
+  'class Shop { constructor(readonly name: string) {} }',
+  'namespace Shop { export const name = 1; }',
+  'const name = <string>"a";',
+  "import path = require('node:path');",
+  'const logged = () => {}; @logged class Shop {}',
+  'declare enum Status { Open } namespace Shop { export type Name = string; }',
+  "import './typed';",
+  "import { Count } from './typed.ts';",
+  "import { typed, type Count } from './typed.ts';",
+])('the command node treats TypeScript as Node does: %s', async (code) => {
   const cwd = temporaryProject({ ...FILES, 'tried.ts': code, 'app.ts': IMPORTER('tried.ts') });
   expect(await logsOf('node app.ts', { cwd })).toEqual(realLines(cwd, 'app.ts'));
 });
+
+it('the command node refuses an enum that JavaScript requires, as Node does', async () => {
+  const app = "try { require('./status.ts'); } catch ({ code }) { console.log(code); }";
+  const cwd = temporaryProject({ 'package.json': {}, 'status.ts': ENUM, 'app.js': app });
+  expect(await logsOf('node app.js', { cwd })).toEqual(realLines(cwd, 'app.js'));
+});
+
+it.each([
+  ['tsx app.ts', "await import('./status.ts');"],
+  ['node --import tsx app.ts', "await import('./status.ts');"],
+  ['node app.ts', "import 'tsx'; await import('./status.ts');"],
+  ['node app.ts', "import { fork } from 'child_process'; fork('status.ts', { execArgv: ['--import=tsx'] });"],
+  [
+    'node app.ts',
+    "import { Worker } from 'worker_threads'; new Worker('./status.ts', { execArgv: ['--import', 'tsx'] });",
+  ],
+])('accepts an enum with a loader: %s, %s', async (command, code) => {
+  const cwd = temporaryProject({ ...FILES, 'status.ts': `${ENUM} console.log(Status[0]);`, 'app.ts': code });
+  expect(await logsOf(command, { cwd })).toEqual(['Open']);
+});
+
+/** A module that exports `answer`, a global of 42, and `next`, which it imports from `./next.js`. */
+const WASM = Buffer.from(
+  '0061736d01000000' +
+    '01060160017f017f' +
+    '021201092e2f6e6578742e6a73046e6578740000' +
+    '0606017f00412a0b' +
+    '07110206616e737765720300046e6578740000',
+  'hex',
+);
+
+it('imports a WebAssembly module as Node does', async () => {
+  const cwd = temporaryProject({
+    ...FILES,
+    'next.js': 'export const next = (value) => value + 1;',
+    'app.js': "import { answer, next } from './answer.wasm'; console.log(next(answer));",
+  });
+  writeFileSync(`${cwd}/answer.wasm`, WASM);
+  expect(realLines(cwd, 'app.js')).toEqual(['43']);
+  expect(await logsOf('node app.js', { cwd })).toEqual(['43']);
+});
+
+it.each(["import source compiled from './answer.wasm';", "await import.source('./answer.wasm');"])(
+  'does not blame the program for %s',
+  async (code) => {
+    const cwd = projectWith(code);
+    writeFileSync(`${cwd}/answer.wasm`, WASM);
+    await expect(logsOf('node app.js', { cwd })).rejects.toThrow('import source, which is not simulated');
+  },
+);
 
 const REJECTS = `
   process.on('uncaughtException', () => console.log('exception')).on('exit', (code) => console.log(code));
@@ -170,3 +229,17 @@ it.each(['app.js', '--max-http-header-size=32768 --expose-gc app.js'])('simulate
   const cwd = temporaryProject({ 'package.json': {}, 'app.js': LARGE_HEADERS });
   expect(await logsOf(`node ${args}`, { cwd })).toEqual(realLines(cwd, args));
 });
+
+it.each(['--env-file=.env app.js', '--run start -- given', '--run=start'])(
+  'simulates node %s',
+  async (args) => {
+    const cwd = temporaryProject({
+      'package.json': { scripts: { prestart: 'exit 1', start: 'node app.js' } },
+      '.env': 'A: 5\nB=6\nNODE_OPTIONS="-r ./preload.js"\n',
+      'preload.js': "console.log('preloaded');",
+      'app.js':
+        'const { A, B, NODE_RUN_SCRIPT_NAME } = process.env; console.log(A, B, NODE_RUN_SCRIPT_NAME, ...process.argv.slice(2));',
+    });
+    expect(await logsOf(`node ${args}`, { cwd })).toEqual(realLines(cwd, args));
+  },
+);

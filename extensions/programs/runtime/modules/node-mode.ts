@@ -4,6 +4,8 @@ export interface NodeMode {
   readonly isStrict: boolean;
   /** Whether TypeScript is compiled as by Node's own type stripping, which reads no `tsconfig.json`. */
   readonly stripsTypes: boolean;
+  /** The files of `--env-file`, which Node reads with its own parser. */
+  readonly envFiles?: readonly string[];
   /** `--expose-gc`. */
   readonly exposesGc?: true;
   /** `--max-http-header-size`. */

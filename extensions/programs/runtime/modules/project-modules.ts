@@ -313,8 +313,9 @@ export class ProjectModules {
     const isOwn = this.isOwn(path);
     const configured = language !== 'js' && isOwn ? this.resolver.compilerOptions(file) : {};
     // Node cannot strip a file with legacy decorators or JSX, so such a project must have another compiler.
-    const isStripped =
-      this.mode.stripsTypes && language === 'ts' && configured.experimentalDecorators !== true;
+    const mayBeStripped =
+      this.mode.isStrict && language === 'ts' && configured.experimentalDecorators !== true;
+    const isStripped = mayBeStripped && this.mode.stripsTypes;
     const compilerOptions = isStripped ? TYPE_STRIPPING : configured;
     const isStrict = this.mode.isStrict && (language === 'js' || isStripped) && !this.isReplacement(path);
     const { module = '', emitDecoratorMetadata = false } = compilerOptions;
@@ -326,6 +327,7 @@ export class ProjectModules {
       emitsCommonJs,
       isOwn,
       isStrict,
+      mayBeStripped: mayBeStripped && !this.isReplacement(path),
       compilerOptions,
     };
   }

@@ -1,6 +1,8 @@
 import { globalObject } from '../../node/globals/globals.ts';
 import { createGetBuiltinModule, createBuiltinRequire } from '../../node/modules.ts';
-import { loadEnvFile } from '../../node/process/process-calls.ts';
+import { loadVariables, parseAsNode } from '../../node/process/process-calls.ts';
+import { parseEnvFile } from '../../../../platform/secrets/env-files.ts';
+import { refuseEnvProxy } from '../../node/api/refused-options.ts';
 import { program } from '../current.ts';
 import { isolate } from '../isolation/builtin-changes.ts';
 import { guardLocks } from '../isolation/builtin-locks.ts';
@@ -8,6 +10,7 @@ import { Loader } from './loader.ts';
 import type { Entry } from './program-loader.ts';
 import type { ProjectModules } from './project-modules.ts';
 import type { SourceLocations } from './source-locations.ts';
+import { isTypeScriptLoader } from './typescript-hooks.ts';
 import { programConsole } from '../../node/process/console.ts';
 import { guardRealApi, withApiGuards } from '../../node/api/guard-api.ts';
 import { capturePrimordials } from '../../node/internal/node-source.ts';
@@ -50,7 +53,18 @@ export function startProgram(
   started.runChildEntry = (childEntry) => void startProgram({ modules, sourceLocations }, childEntry);
   Object.assign(started.process, { getBuiltinModule: createGetBuiltinModule(require) });
   withApiGuards('process', started.process);
-  for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
+  for (const path of started.invocation.envFiles ?? [])
+    loadVariables(path, modules.mode.envFiles?.includes(path) === true ? parseAsNode : parseEnvFile);
+  // A child process or a thread shares the modules of its parent, but may have a loader of its own.
+  const { execArgv, env } = started.process;
+  if (
+    [...execArgv, env['NODE_OPTIONS'] ?? '']
+      .join(' ')
+      .split(/[\s="']/)
+      .some(isTypeScriptLoader)
+  )
+    loader.registerLoader();
+  refuseEnvProxy(env);
   const importer = started.files.absolutePath('[preload]');
   // Await only if a module does, so that otherwise all top-level code runs before the first tick.
   const run = async (): Promise<void> => {

@@ -12,8 +12,7 @@ const project = () =>
   });
 
 it('evaluates an import whose names are unused if Node itself strips the types', async () => {
-  const expected = process.features.typescript ? ['jobs', 'app'] : ['app'];
-  expect(await logsOf('node app.ts', { cwd: project() })).toEqual(expected);
+  expect(await logsOf('node app.ts', { cwd: project() })).toEqual(['jobs', 'app']);
 });
 
 it.each(['tsx app.ts', 'node --import tsx app.ts'])('drops such an import under %s', async (command) => {

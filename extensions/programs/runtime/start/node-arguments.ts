@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import type { Preload } from '../modules/start-program.ts';
 import { isTypeScriptLoader } from '../modules/typescript-hooks.ts';
 import { CommandError } from './shell-line.ts';
@@ -41,13 +42,14 @@ export function parseOptions(
 const PRELOADS = ['-r', '--require', '--import', '--loader', '--experimental-loader'];
 const ENV_FILES = ['--env-file', '--env-file-if-exists'];
 /** The options of `node` that are rejected because they would change what is loaded. */
-const UNSUPPORTED = ['-e', '--eval', '-p', '--print', '-C', '--conditions', '--test', '--run'];
+const UNSUPPORTED = ['-e', '--eval', '-p', '--print', '-C', '--conditions', '--test'];
 
 /** The options of `node`, `tsx` and `ts-node` that take a value. */
 export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ...PRELOADS,
   ...ENV_FILES,
   ...[
+    '--run',
     '--watch-path',
     '--title',
     '--max-http-header-size',
@@ -115,10 +117,10 @@ const WITHOUT_CONSEQUENCE = new RegExp(
     'watch|inspect|trace-|(?:cpu|heap)-prof|prof$|perf-|heapsnapshot|report-|diagnostic-dir|title$|enable-source-maps',
     'disable-warning|no-warnings|redirect-warnings|(?:no|pending)-deprecation|stack-trace-limit',
     '(?:max|min|initial)-(?:old-space|semi-space|heap)-size|optimize-for-size|gc-|stack-size|v8-pool-size',
-    'no-node-snapshot|zero-fill-buffers|harmony$|icu-data-dir|use-(?:openssl|system|bundled)-ca',
+    'no-node-snapshot|zero-fill-buffers|harmony$|icu-data-dir|use-(?:openssl|system|bundled)-ca|disable-sigusr1',
     // Each name has one address.
     'dns-result-order|(?:no-|enable-)?network-family-autoselection',
-    'experimental-(?:(?:strip|transform)-types|(?:json-|vm-)?modules|(?:require|detect)-module|sqlite|fetch|worker)',
+    'experimental-(?:strip-types|(?:json-|vm-)?modules|(?:require|detect)-module|sqlite|fetch|worker)',
     'experimental-(?:import-meta-resolve|top-level-await|global-webcrypto)|(?:experimental|es-module)-specifier-resolution',
   ].join('|')})`,
 );
@@ -142,14 +144,23 @@ export function optionWithConsequence(execArgv: readonly string[]): string | und
   )?.name;
 }
 
+/** Whether the running Node has an option. It lists only those for `NODE_OPTIONS`, so it is asked about the others. */
+function isKnown({ name, value }: Option): boolean {
+  if (SIMULATED.includes(name) || process.allowedNodeEnvironmentFlags.has(name)) return true;
+  const option = value === '' ? name : `${name}=${value}`;
+  return !String(spawnSync(process.execPath, [option, '--version']).stderr).includes('bad option');
+}
+
 /**
  * Returns how `node` runs a program with these arguments.
  *
- * @throws {CommandError} if an option changes how a program behaves, and is not simulated
+ * @throws {CommandError} if Node lacks an option, or if one changes how a program behaves and is not simulated
  */
 export function nodeModeOf(argv: readonly string[]): NodeMode {
   const { options: given, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
   const options = given.map(({ name, value }) => ({ name: name.replaceAll('_', '-'), value }));
+  const unknown = options.find((option) => !isKnown(option));
+  if (unknown !== undefined) throw new CommandError(`Node ${process.version} has no option ${unknown.name}`);
   const refused = options.find(({ name }) => !SIMULATED.includes(name) && !WITHOUT_CONSEQUENCE.test(name));
   if (refused !== undefined)
     throw new CommandError(
@@ -162,12 +173,13 @@ export function nodeModeOf(argv: readonly string[]): NodeMode {
       PRELOADS.includes(name) && (isTypeScriptLoader(value) || REGISTERS_HOOKS.test(value)),
   );
   const isTyped = /\.[cm]?ts$/.test(rest[0] ?? '');
-  const stripsTypes = isTyped && !hasLoader && Boolean(Reflect.get(process.features, 'typescript'));
+  const stripsTypes = isTyped && !hasLoader;
+  const envFiles = options.filter(({ name }) => ENV_FILES.includes(name)).map(({ value }) => value);
   const [headerBytes, rejections] = [valueOf('--max-http-header-size'), valueOf('--unhandled-rejections')];
   return {
-    // A Node that cannot run TypeScript itself stands for one with a loader.
-    isStrict: isTyped ? stripsTypes : !hasLoader,
+    isStrict: !hasLoader,
     stripsTypes,
+    ...(envFiles.length > 0 && { envFiles }),
     ...(valueOf('--expose-gc') !== undefined && { exposesGc: true }),
     ...(headerBytes !== undefined && { maxHeaderBytes: Number(headerBytes) }),
     ...(rejections !== undefined && { rejections }),

@@ -1,5 +1,6 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { NODE_OPTIONS_WITH_VALUE, nodeModeOf, parseNodeArguments, parseOptions } from './node-arguments.ts';
@@ -106,7 +107,7 @@ function resolveCommand(argv: readonly string[], outer: CommandContext): Resolve
     case 'dotenv':
       return resolveEnvWrapper(args, ['-e'], context);
     case 'node':
-      return resolveNode(args, context, 'node');
+      return resolveNodeRun(args, context) ?? resolveNode(args, context, 'node');
     case 'ts-node':
     case 'ts-node-esm':
     case 'ts-node-dev':
@@ -142,14 +143,8 @@ function resolvePackageManager(
     throw new CommandError(`'${selector}' is not supported: name the package's folder with the option cwd`);
   const cwd = packageRootOf(context.cwd);
   const { name = '', version = '', scripts = {} } = manifestIn(cwd);
-  const line = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
-  if (line === undefined) {
-    if (manager !== 'npm' && binOf(script, cwd) !== null) return resolveCommand([script, ...args], context);
-    const known = Object.keys(scripts).join(', ') || 'none';
-    throw new CommandError(`${join(cwd, 'package.json')} has no script '${script}'. Its scripts: ${known}`);
-  }
-  const id = `${cwd} ${script}`;
-  if (context.scripts.includes(id)) throw new CommandError(`the script '${script}' runs itself`);
+  if (!Object.hasOwn(scripts, script) && manager !== 'npm' && binOf(script, cwd) !== null)
+    return resolveCommand([script, ...args], context);
   const env = {
     ...context.env,
     npm_lifecycle_event: script,
@@ -163,13 +158,32 @@ function resolvePackageManager(
     (arg, at) =>
       at !== separator && (manager !== 'npm' || !arg.startsWith('-') || (separator >= 0 && at > separator)),
   );
-  return resolveLine(line, passed, {
-    ...context,
-    cwd,
-    env,
-    scripts: [...context.scripts, id],
-    skipped: [...context.skipped, ...before],
-  });
+  return resolveScript(script, passed, { ...context, cwd, env, skipped: [...context.skipped, ...before] });
+}
+
+/** Resolves `node --run`, which runs no `pre` script, and passes on only what follows `--`. Null for any other `node`. */
+function resolveNodeRun(argv: readonly string[], context: CommandContext): ResolvedCommand | null {
+  const script = parseOptions(argv, NODE_OPTIONS_WITH_VALUE).options.find(
+    ({ name }) => name === '--run',
+  )?.value;
+  if (script === undefined) return null;
+  const env = { ...context.env, NODE_RUN_SCRIPT_NAME: script };
+  const passed = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+  return resolveScript(script, passed, { ...context, cwd: packageRootOf(context.cwd), env });
+}
+
+/** Resolves a script of the package in the context's folder. */
+function resolveScript(script: string, args: readonly string[], context: CommandContext): ResolvedCommand {
+  const { cwd } = context;
+  const { scripts = {} } = manifestIn(cwd);
+  const line = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
+  if (line === undefined) {
+    const known = Object.keys(scripts).join(', ') || 'none';
+    throw new CommandError(`${join(cwd, 'package.json')} has no script '${script}'. Its scripts: ${known}`);
+  }
+  const id = `${cwd} ${script}`;
+  if (context.scripts.includes(id)) throw new CommandError(`the script '${script}' runs itself`);
+  return resolveLine(line, args, { ...context, scripts: [...context.scripts, id] });
 }
 
 function resolveEnvWrapper(
@@ -275,6 +289,17 @@ function executableOf(name: string, { cwd }: CommandContext): string {
   );
 }
 
+/** The variable `NODE_OPTIONS` of a `node` command, which may also come from one of its env files. */
+function nodeOptionsOf(argv: readonly string[], { cwd, env, outerEnv, envFiles }: CommandContext): string {
+  const fromFiles = [...envFiles, ...parseNodeArguments(argv).envFiles]
+    .map(({ path }) => resolve(cwd, path))
+    .filter((file) => isFile(file))
+    .map((file) => parseEnv(readFileSync(file, 'utf8')));
+  return (
+    [outerEnv, env, ...fromFiles].map((each) => each['NODE_OPTIONS']).find((each) => each !== undefined) ?? ''
+  );
+}
+
 const EXTENSIONS = ['', '.js', '.ts', '.mjs', '.cjs', '.mts', '.tsx'];
 
 function resolveNode(
@@ -282,8 +307,8 @@ function resolveNode(
   context: CommandContext,
   runner: 'node' | 'other' = 'other',
 ): ResolvedCommand {
-  const { cwd, env, outerEnv, skipped } = context;
-  const [inherited = []] = parseCommands(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
+  const { cwd, env, skipped } = context;
+  const [inherited = []] = parseCommands(nodeOptionsOf(argv, context), {});
   const { entry, ...start } = parseNodeArguments([...inherited, ...argv]);
   const path = resolve(cwd, entry);
   const linked = basename(dirname(path)) === '.bin' ? binOf(basename(path), cwd) : null;

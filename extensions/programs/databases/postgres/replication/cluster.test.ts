@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { MockProgram } from '../../shared/testing/mock-program.ts';
 import { MockSocket } from '../../shared/testing/mock-socket.ts';
+import { Server as Listener } from '../../../node/net/net.ts';
 import { Cluster, onPositions, standbysOf } from './cluster.ts';
 import { Membership } from './membership.ts';
 
@@ -54,7 +55,9 @@ it('starts all servers from the same data, and diverges when a second primary st
   expect(cluster.hasDiverged).toBe(false);
   const joined = Membership.of(ann, standby, false);
   cluster.promoted = 'ann';
+  const listen = vi.spyOn(Listener.prototype, 'listen').mockReturnThis();
   joined?.join(ann, {}, {});
+  listen.mockRestore();
   for (const membership of [joined, Membership.of(ann, standby, false)])
     expect(await membership?.start('a', 'b')).toMatchObject({ role: 'primary' });
   expect(cluster.hasDiverged).toBe(true);

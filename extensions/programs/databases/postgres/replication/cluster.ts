@@ -54,6 +54,8 @@ export class Cluster {
    * reset. The other nodes read it directly, even across a partition.
    */
   promoted: string | null = null;
+  /** The furthest position of the log that any standby has received. */
+  received = 0;
   /** Whether the primary's disk was wiped, so that its log no longer continues that of the standbys. */
   hasDiverged = false;
   private readonly template: Template;
@@ -93,10 +95,25 @@ export class Cluster {
     return this.base !== null;
   }
 
-  async startPrimary(user: string, database: string): Promise<Server> {
+  /** Whether a standby has replaced the primary on this node. */
+  isFenced(node: string): boolean {
+    return this.promoted !== null && this.promoted !== node;
+  }
+
+  /** Continues the log on a standby that has been promoted. `server` is null if the cluster has no data yet. */
+  continueOn(server: Server | null): void {
+    this.hasDiverged = false;
+    this.hasPrimary = server !== null;
+    if (server === null) return;
+    server.usesAsyncCommit = true;
+    this.wal.switchTimeline(server.folder);
+  }
+
+  async startPrimary(node: string, user: string, database: string): Promise<Server> {
     const server = await this.start('primary', user, database);
     // With this flag, background processes write to the log only on request.
     server.usesAsyncCommit = true;
+    if (this.isFenced(node)) return server;
     this.hasDiverged = this.hasPrimary;
     if (!this.hasPrimary)
       this.wal.begin(

@@ -44,7 +44,7 @@ export class Membership implements ServerSource {
   start(user: string, database: string): Promise<Server> {
     const { cluster } = this;
     return this.settings === null || this.isPromoted
-      ? cluster.startPrimary(user, database)
+      ? cluster.startPrimary(this.name, user, database)
       : cluster.startStandby(user, database);
   }
 
@@ -53,8 +53,11 @@ export class Membership implements ServerSource {
     const { cluster, settings, progress } = this;
     const onPromotion = (): void => {
       this.isPromoted = true;
+      const primary = new Primary(cluster, program, settings?.replicaOf);
       machine.role = {
+        respond: (send) => primary.respond(send),
         afterRound: async (server) => {
+          await primary.afterRound(server);
           for (const note of await this.inherited.check(server)) program.kernel.note(note);
           this.inherited.emptyTables.record(program);
           this.inherited.results.record(program);

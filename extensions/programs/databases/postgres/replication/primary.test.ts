@@ -21,6 +21,7 @@ function started(...synchronous: string[]) {
   });
   const cluster = {
     promoted: null as string | null,
+    isFenced: () => cluster.promoted !== null,
     hasDiverged: false,
     wal: { end: 0, extend: (_folder: string, end: number) => (cluster.wal.end = end) },
   };

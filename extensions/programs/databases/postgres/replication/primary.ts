@@ -33,6 +33,7 @@ interface StandbyStream {
 export class Primary implements ReplicationRole {
   private readonly cluster: Cluster;
   private readonly program: RunningProgram;
+  private readonly name: string;
   private readonly streams = new Set<StandbyStream>();
   private readonly clients = new Set<Socket>();
   /** The position that each standby has acknowledged. */
@@ -43,11 +44,13 @@ export class Primary implements ReplicationRole {
    */
   private readonly held: { readonly position: number; readonly send: () => void }[] = [];
 
-  constructor(cluster: Cluster, program: RunningProgram) {
+  /** `name` is the node that the standbys name as their primary, which a promoted standby has replaced. */
+  constructor(cluster: Cluster, program: RunningProgram, name = program.name) {
+    this.name = name;
     this.cluster = cluster;
     this.program = program;
     new Listener((socket: Socket) => this.acceptStandby(socket)).listen(REPLICATION_PORT);
-    this.checkFence();
+    if (name === program.name) this.checkFence();
   }
 
   accept(socket: Socket): void {
@@ -59,7 +62,7 @@ export class Primary implements ReplicationRole {
 
   async afterRound(server: Server): Promise<void> {
     const { cluster } = this;
-    if (cluster.hasDiverged || cluster.promoted !== null) return;
+    if (cluster.hasDiverged || cluster.isFenced(this.program.name)) return;
     await server.holdBackgroundWriter();
     cluster.wal.extend(
       server.folder,
@@ -73,12 +76,12 @@ export class Primary implements ReplicationRole {
     this.release();
   }
 
-  /** Sends held responses in order: all of them without a synchronous standby, and none after a failover. */
+  /** Sends held responses in order: all of them without a synchronous standby, and none once it is fenced. */
   private release(): void {
     const { cluster, program, held } = this;
-    if (cluster.promoted !== null) return;
-    const synchronous = [...standbysOf(program, program.name)].filter(
-      ([, { isSynchronous }]) => isSynchronous,
+    if (cluster.isFenced(program.name)) return;
+    const synchronous = [...standbysOf(program, this.name)].filter(
+      ([name, { isSynchronous }]) => isSynchronous && name !== program.name,
     );
     const safe = Math.min(...synchronous.map(([name]) => this.acknowledged.get(name) ?? 0));
     while (held[0] !== undefined && held[0].position <= safe) held.shift()?.send();
@@ -90,7 +93,7 @@ export class Primary implements ReplicationRole {
     socket.on('error', () => {}).on('close', () => stream !== null && this.streams.delete(stream));
     onPositions(socket, (position, line) => {
       const name = line.slice(0, line.lastIndexOf(' has WAL'));
-      const settings = standbysOf(this.program, this.program.name).get(name);
+      const settings = standbysOf(this.program, this.name).get(name);
       if (settings === undefined || this.cluster.hasDiverged) return void socket.destroy();
       stream ??= { socket, settings, sent: position, scheduled: position, sendsAt: 0 };
       this.streams.add(stream);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { postgres } from '../postgres.ts';
 import { orders, withStandby } from '../testing/with-standby.ts';
 
 it('a standby lags behind the primary, rejects writes, and keeps replicating through crashes', () =>
@@ -64,3 +65,41 @@ it.each([
     await expect(run).rejects.toThrow('no order is negative');
   },
 );
+
+it.each([
+  ['lags behind', { lag: '1ms' }, { lag: '5s' }],
+  ['is ahead of', { lag: '1h' }, { lag: '1ms' }],
+  ['is synchronous, like', { synchronous: true }, { synchronous: true }],
+] as const)('a further standby that %s the promoted one follows it', (_name, promoted, further) =>
+  withStandby({ ...promoted, failover: '2s' }, async (query, world) => {
+    await world.start('reports', postgres({ replicaOf: 'db', ...further }));
+    await world.sleep('1s');
+    await query('ann@db', 'insert into orders values (2)');
+    await world.sleep('1s');
+    await world.crash('db');
+    await world.sleep('4s');
+    await world.restart('db');
+    await query('eve@db', 'insert into orders values (3)');
+    await world.sleep('12s');
+    expect(await query('bob@reports', 'table orders')).toEqual(orders(1, 2, 3));
+
+    for (const node of ['replica', 'reports']) {
+      await world.crash(node);
+      await world.restart(node);
+    }
+    await world.sleep('2s');
+    await query('joe@db', 'insert into orders select generate_series(4, 30000)');
+    await world.sleep('12s');
+    expect(await query('joe@reports', 'select count(*)::int from orders')).toEqual([{ count: 30_000 }]);
+  }),
+);
+
+it('a standby that starts after a failover gets the log of both primaries', () =>
+  withStandby({ failover: '2s' }, async (query, world) => {
+    await world.crash('db');
+    await world.sleep('4s');
+    await query('eve@db', 'insert into orders values (2)');
+    await world.start('reports', postgres({ replicaOf: 'db' }));
+    await world.sleep('3s');
+    expect(await query('bob@reports', 'table orders')).toEqual(orders(1, 2));
+  }));

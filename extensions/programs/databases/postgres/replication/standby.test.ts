@@ -39,6 +39,8 @@ async function started(world: ScriptWorld, settings: object, position: number | 
   const copied: number[][] = [];
   const cluster = {
     promoted: null as string | null,
+    received: 0,
+    continueOn: vi.fn(),
     hasData: position !== null,
     wal: { end: 0, copyTo: (_folder: string, ...range: number[]) => copied.push(range) },
   };
@@ -131,12 +133,11 @@ it('is promoted only with a majority, and first replays what it has acknowledged
     expect(world.logs('replica')).toEqual(['promoted in place of db, without its last 7 bytes of WAL']);
   }));
 
-it('stops following, and is not promoted, once another standby has been', () =>
+it('is not promoted once another standby has been', () =>
   simulate(1, async (world) => {
-    const { primary, cluster, promotedAfter } = await started(world, { failoverAfter: SECOND }, null);
+    const { cluster, promotedAfter } = await started(world, { failoverAfter: SECOND }, null);
     await world.sleep('700ms');
     cluster.promoted = 'other';
     await world.sleep('5s');
     expect(promotedAfter).toEqual([]);
-    expect(primary.acknowledged).toEqual([0, 0]);
   }));

@@ -60,10 +60,14 @@ export class Standby {
     const { settings, progress, program, cluster } = this.options;
     const socket = connect({ host: settings.replicaOf, port: REPLICATION_PORT, noDelay: true });
     socket.on('error', () => {});
+    const { promoted } = cluster;
     onPositions(socket, (position) => {
+      // After a failover, the old primary counts as silent, so that the standby connects to the new one.
+      if (cluster.promoted !== promoted) return;
       this.missedHeartbeats = 0;
-      if (position <= progress.received || cluster.promoted !== null) return;
+      if (position <= progress.received) return;
       progress.received = position;
+      cluster.received = Math.max(cluster.received, position);
       this.acknowledge();
       this.replayLater(settings.isSynchronous ? program.kernel.random.int(0, settings.maxLag) : 0);
     });
@@ -85,7 +89,7 @@ export class Standby {
 
   private sendHeartbeat(): void {
     const { cluster, program } = this.options;
-    if (cluster.promoted !== null) return void this.socket.destroy();
+    if (cluster.promoted === program.name) return void this.socket.destroy();
     this.missedHeartbeats += 1;
     if (this.socket.destroyed || this.missedHeartbeats % RECONNECT_AFTER === 0) {
       this.socket.destroy();
@@ -119,11 +123,15 @@ export class Standby {
     if (progress.replay.add(position)) await data.serverFor('postgres', 'postgres');
   }
 
-  /** Replaces the primary, unless a recovery conflict still holds back a part of the received log. */
+  /**
+   * Replaces the primary, unless a recovery conflict still holds back a part of the received log. It first takes over what
+   * other standbys have received beyond that, because they could not follow a timeline that begins earlier.
+   */
   private async promote(): Promise<void> {
     const { cluster, settings, program, machine, data, progress, onPromotion } = this.options;
     const { kernel } = program;
     const server = cluster.hasData ? await data.serverFor('postgres', 'postgres') : null;
+    progress.received = cluster.received;
     await this.replay(progress.received);
     if (server !== null) await machine.settle(server);
     if (progress.replay.isBlocked || cluster.promoted !== null) return;
@@ -135,6 +143,7 @@ export class Standby {
     );
     moveAddress(kernel, kernel.nodes.indexOf(settings.replicaOf));
     if (server !== null) await progress.replay.promote(server, machine.sessions);
+    cluster.continueOn(server);
     onPromotion();
   }
 }

@@ -82,9 +82,9 @@ export const MODULES: ApiTable = {
     simulated: 'asyncId bind emitDestroy runInAsyncScope triggerAsyncId',
   },
   buffer: {
-    pure: `Blob Buffer File atob btoa constants isAscii isLatin1 isUtf8 kMaxLength
+    pure: `Blob Buffer atob btoa constants isAscii isLatin1 isUtf8 kMaxLength
       kStringMaxLength transcode`,
-    simulated: 'resolveObjectURL',
+    simulated: 'File resolveObjectURL',
   },
   crypto: {
     pure: `Certificate Cipheriv Decipheriv KeyObject Verify X509Certificate checkPrimeSync

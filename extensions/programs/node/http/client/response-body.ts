@@ -36,7 +36,8 @@ export class ResponseBody {
   /** Bytes received so far. */
   bytes = 0;
   private state: 'arriving' | 'whole' | 'failed' = 'arriving';
-  private error: unknown = null;
+  /** Why the body has failed, or null. */
+  error: unknown = null;
   private reader: BodyReader | null = null;
 
   constructor(source: BodySource) {

@@ -28,11 +28,15 @@ const CONNECTION_HEADERS: ReadonlySet<string> = new Set([
 export const REQUEST_PSEUDO_HEADERS = [':method', ':authority', ':scheme', ':path', ':protocol', ':status'];
 
 /**
- * Converts headers to fields, pseudo-headers first.
+ * Converts headers to fields, pseudo-headers first. `allowsRepeats` permits several values for any header.
  *
  * @throws if a header is not allowed
  */
-export function fieldsOf(headers: Headers, allowed: readonly string[]): readonly Field[] {
+export function fieldsOf(
+  headers: Headers,
+  allowed: readonly string[],
+  allowsRepeats = false,
+): readonly Field[] {
   const sensitive = ((headers[nodeHttp2().sensitiveHeaders] ?? []) as string[]).map((each) =>
     each.toLowerCase(),
   );
@@ -42,7 +46,7 @@ export function fieldsOf(headers: Headers, allowed: readonly string[]): readonly
     if (given === undefined || key === '') continue;
     const name = key.toLowerCase();
     const values = (Array.isArray(given) ? given : [given]).map(String);
-    if (SINGLE_VALUE_HEADERS.has(name) && (values.length > 1 || seen.has(name)))
+    if (!allowsRepeats && SINGLE_VALUE_HEADERS.has(name) && (values.length > 1 || seen.has(name)))
       throw headerError(
         'ERR_HTTP2_HEADER_SINGLE_VALUE',
         `Header field "${name}" must only have a single value`,

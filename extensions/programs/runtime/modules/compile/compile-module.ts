@@ -1,5 +1,6 @@
 import { compileFunction } from 'node:vm';
 import { allGlobalNames } from './global-names.ts';
+import { nodeRejectionOf } from './node-rejection.ts';
 import { sha1 } from './transform-cache.ts';
 import type { TransformCache } from './transform-cache.ts';
 import { EFFORTS, transform, withoutHashbang } from './transform.ts';
@@ -76,10 +77,13 @@ function transformAndCompile(
   hash: string,
   store: (result: TransformedModule) => void,
 ): CompiledModule {
+  const { mayBeStripped = false } = file.settings;
+  let nodeRejection = mayBeStripped ? nodeRejectionOf(file.text) : null;
   let rejection = 'Unsupported syntax';
   for (const effort of EFFORTS) {
-    const transformed = transform(file.text, file.settings, effort);
-    if (transformed === null) continue;
+    const result = transform(file.text, file.settings, effort);
+    if (result === null) continue;
+    const transformed = nodeRejection === null ? result : { ...result, nodeRejection };
     try {
       const module = compileWithV8(file, hash, transformed);
       store(transformed);
@@ -87,6 +91,8 @@ function transformAndCompile(
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       rejection = error.message;
+      // Node passes syntax such as decorators on to V8.
+      if (mayBeStripped) nodeRejection ??= { message: rejection };
     }
   }
   throw new CompileError(rejection, 1, 1);

@@ -46,7 +46,7 @@ export class ModuleStatements {
   private readonly exports = new Map<string, string>();
   /** The statements that `finish` overwrites. Each one's entries are `imports.slice(from, to)`. */
   private readonly removed: { readonly node: Statement; readonly from: number; readonly to: number }[] = [];
-  /** Code for the prelude that names an anonymous default function; empty if there is none. */
+  /** Code for the prelude that names an anonymous default function, or refuses `import source`. */
   private setup = '';
   private readonly source: string;
   private readonly edits: TextEdits;
@@ -128,7 +128,11 @@ export class ModuleStatements {
     return names.map((name) => member(name === 'default' ? ofDefault : ofOthers, name));
   }
 
-  private addImport({ source, specifiers }: ImportDeclaration): void {
+  private addImport({ source, specifiers, phase }: ImportDeclaration): void {
+    if (phase === 'source') {
+      this.setup += `${CONTEXT}.import.source(); `;
+      return;
+    }
     const namespace = specifiers.find(({ type }) => type === 'ImportNamespaceSpecifier');
     if (namespace !== undefined) this.addEntry(source, 'namespace', [], namespace.local.name);
     const named = specifiers.filter((each) => each !== namespace);
@@ -164,7 +168,7 @@ export class ModuleStatements {
       // The function stays a declaration, so that it is still hoisted.
       this.edits.overwrite(start, keywordsEnd, ';');
       this.edits.insert(this.endOf(FUNCTION_HEAD, declaration.start), ` ${DEFAULT}`);
-      this.setup = `${CONTEXT}.nameDefault(${DEFAULT}); `;
+      this.setup += `${CONTEXT}.nameDefault(${DEFAULT}); `;
     } else {
       // The property gives an anonymous function or class the name `default`.
       this.edits.replace(start, keywordsEnd, `;const ${DEFAULT} = { default:`);

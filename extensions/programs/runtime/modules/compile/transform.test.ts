@@ -85,7 +85,6 @@ it('lowers standard decorators at the last level, and keeps the names and the ma
 
 it.each([
   'import defer * as a from "a"',
-  'import source a from "a"',
   'import a from "a" assert { type: "json" }',
   'export * from "a" assert {}',
   'export { undeclared }',

@@ -22,6 +22,8 @@ export interface TransformSettings {
   readonly isOwn: boolean;
   /** Whether Node runs the file itself, and not a compiler or a loader that accepts more. */
   readonly isStrict: boolean;
+  /** Whether Node itself strips the file's types, unless the program registers a loader. */
+  readonly mayBeStripped?: boolean;
   readonly compilerOptions: CompilerOptions;
 }
 
@@ -82,11 +84,11 @@ export function parse(code: string, sourceType: 'script' | 'commonjs' | 'module'
   return parsed.program.body.some((node) => isUnsupportedImport(node, code)) ? null : parsed.program;
 }
 
-/** Whether a statement has a phase or an `assert` clause. The parser accepts both, and V8 never sees the statement. */
+/** Whether a statement has the phase `defer` or an `assert` clause. The parser accepts both, and V8 never sees the statement. */
 function isUnsupportedImport(node: Node, code: string): boolean {
   if (!('attributes' in node && 'source' in node) || node.source === null) return false;
   return (
-    ('phase' in node && node.phase !== null) || /^\s*assert\b/.test(code.slice(node.source.end, node.end))
+    ('phase' in node && node.phase === 'defer') || /^\s*assert\b/.test(code.slice(node.source.end, node.end))
   );
 }
 

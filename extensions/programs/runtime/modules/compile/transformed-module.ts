@@ -1,4 +1,5 @@
 import type { ColumnShifts } from '../../../../../platform/programs/code-meter.ts';
+import type { NodeRejection } from './node-rejection.ts';
 
 /**
  * The name of the variable through which transformed code reaches its `ModuleContext`. It is the only free
@@ -66,6 +67,8 @@ export interface TransformedModule {
   readonly mayChangeBuiltins: boolean;
   /** Whether the code may be in sloppy mode, and can thus assign to undeclared names. */
   readonly isSloppy: boolean;
+  /** Set if the file needs a TypeScript loader, which the command `node` has only if the program registers one. */
+  readonly nodeRejection?: NodeRejection;
   readonly shifts: ColumnShifts;
   /**
    * The source map, as JSON, from the transpiled code (before rewriting) to the source; null if the two are
