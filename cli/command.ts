@@ -20,7 +20,7 @@ import { useSecretsOf } from '../platform/secrets/secrets.ts';
 export async function command(
   argv: readonly string[],
   host: CommandHost,
-  backend: SimulationBackend,
+  backend: SimulationBackend | (() => Promise<SimulationBackend>),
   extensions: readonly Extension[] = [],
 ): Promise<ExitCode> {
   useSecretsOf(host.directory);
@@ -36,7 +36,9 @@ export async function command(
       else host.stdout.write(reading.text);
       return EXIT.passed;
     }
-    const { request, action } = reading;
+    const { request } = reading;
+    const action = await reading.loadAction();
+    const loadBackend = typeof backend === 'function' ? backend : () => Promise.resolve(backend);
     const inputs = action.inputs?.(request) ?? [];
     show = new Printer(request, host, inputs);
     setOutputPaths(outputsOf(request).map((path) => resolve(host.directory, path)));
@@ -46,7 +48,7 @@ export async function command(
     const progress = terminalProgress(show, host);
     return await withLoadStatus(
       (line) => progress.status(line),
-      () => action.execute(request, show, { ...host, progress }, backend),
+      () => action.execute(request, show, { ...host, progress }, loadBackend),
     );
   } catch (error) {
     const known =

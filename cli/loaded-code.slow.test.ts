@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { LAUNCHER } from './process-host.ts';
@@ -21,6 +22,7 @@ syncBuiltinESMExports();`;
 
 /** The parts that only some commands need. The bundle of a checkout contains their packages too. */
 const PARTS = {
+  cluster: /^(?:core|scenarios)\//,
   check: /^extensions\/check\//,
   live: /^extensions\/live\/|node_modules\/prom-client\//,
   programs: /^extensions\/programs\//,
@@ -46,10 +48,18 @@ function partsLoadedBy(argv: readonly string[]): string[] {
 
 describe('a command loads what it uses', () => {
   it.each([
-    ['--seed 42 --duration 1s', []],
-    ['list scenarios', []],
+    ['--version', []],
+    ['--seed 42 --duration 1s', ['cluster']],
+    ['list scenarios', ['cluster']],
     ['--help', Object.keys(PARTS)],
   ])('%s loads %j', (line, parts) => {
     expect(partsLoadedBy(line.split(' '))).toEqual(parts);
+  });
+
+  it('check-history loads no system', () => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-history-'));
+    const file = join(folder.path, 'history');
+    writeFileSync(file, '0 :invoke :read nil\n0 :ok :read nil');
+    expect(partsLoadedBy(['check-history', file, '--model', 'register'])).toEqual(['histories']);
   });
 });

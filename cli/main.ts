@@ -1,10 +1,6 @@
 import { isMainThread, workerData } from 'node:worker_threads';
 import { useNeutralLocale } from '../platform/locale/neutral-locale.ts';
-import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
-import { COMPARISON_JOB } from '../runner/comparison/comparison-pool.ts';
-import { createBackend } from '../runner/create-backend.ts';
-import { SEARCH_JOB } from '../runner/explore/search-threads.ts';
-import { SHRINK_JOB } from '../runner/shrink/shrink-threads.ts';
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { serveTasks } from '../runner/threads/thread-pool.ts';
 import type { ThreadData, ThreadJob } from '../runner/threads/thread-pool.ts';
 import { command } from './command.ts';
@@ -16,10 +12,12 @@ import { maskStream } from './output/masked-streams.ts';
 // A system and the texts of its properties must not depend on the machine's locale.
 useNeutralLocale();
 const host = processHost(import.meta.url);
-const backend = createBackend(host);
+let backend: SimulationBackend | undefined;
+const loadBackend = async (): Promise<SimulationBackend> =>
+  (backend ??= (await import('../runner/create-backend.ts')).createBackend(host));
 if (isMainThread) {
   for (const stream of [process.stdout, process.stderr]) maskStream(stream);
-  process.exitCode = await command(process.argv.slice(2), host, backend, EXTENSIONS);
+  process.exitCode = await command(process.argv.slice(2), host, loadBackend, EXTENSIONS);
   endWithoutLeftovers();
 }
 
@@ -29,10 +27,16 @@ async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, 
   if (load !== undefined) return [await load()];
   if (name === 'first statement')
     return [(await import('../runner/debug/first-statement.ts')).FIRST_STATEMENT_JOB];
-  return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];
+  return [
+    (await import('../runner/campaign/workers/campaign-threads.ts')).CAMPAIGN_JOB,
+    (await import('../runner/comparison/comparison-pool.ts')).COMPARISON_JOB,
+    (await import('../runner/shrink/shrink-threads.ts')).SHRINK_JOB,
+    (await import('../runner/explore/search-threads.ts')).SEARCH_JOB,
+  ];
 }
 
 const thread = isMainThread ? null : (workerData as ThreadData);
 
 /** The function that runs each task in a worker thread; null in the main thread. */
-export default thread && serveTasks(thread, await loadJobs(thread.job), { host, backend });
+export default thread &&
+  serveTasks(thread, await loadJobs(thread.job), { host, backend: await loadBackend() });

@@ -18,11 +18,12 @@ export interface Action<R extends Request = Request> {
   inputs?(request: R): readonly string[];
   /** The maximum size of each input file. Default: the limit for YAML files. */
   readonly maxInputBytes?: number;
+  /** `loadBackend` loads the simulator with the built-in system, which takes most of a short command's time. */
   execute(
     request: R,
     show: Printer,
     host: CommandHost,
-    backend: SimulationBackend,
+    loadBackend: () => Promise<SimulationBackend>,
   ): ExitCode | Promise<ExitCode>;
 }
 

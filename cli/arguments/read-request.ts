@@ -1,10 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { COMMAND } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
-import { COMPARISON } from '../commands/campaign/comparison-command.ts';
-import { CHANGED } from '../commands/changed/changed-command.ts';
-import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
 import { configureOverview, configureSubcommandHelp, writeHelp } from './help.ts';
 import {
@@ -30,11 +26,19 @@ export type ParsedArguments =
   | ({ readonly kind: 'request' } & ParsedRequest)
   | { readonly kind: 'help' | 'version'; readonly text: string; readonly json: boolean };
 
-/** A parsed request, and the action that executes it. */
+/** A parsed request, and a function that loads the action that executes it. */
 interface ParsedRequest {
   readonly request: Request;
-  readonly action: Action;
+  readonly loadAction: () => Promise<Action>;
 }
+
+/** The functions that load the actions of the command without a subcommand. */
+const ACTIONS = {
+  run: async () => (await import('../commands/run/run-command.ts')).RUN,
+  campaign: async () => (await import('../commands/campaign/campaign-command.ts')).CAMPAIGN,
+  comparison: async () => (await import('../commands/campaign/comparison-command.ts')).COMPARISON,
+  changed: async () => (await import('../commands/changed/changed-command.ts')).CHANGED,
+};
 
 /** The settings of the argument parser. */
 export interface ParserOptions {
@@ -109,17 +113,17 @@ function commandLine(
     const [first] = args[0] === 'campaign' ? args.slice(1) : args;
     if (first !== undefined) throw unknownCommandError(first, [...subcommands.tasks.keys()]);
     if (raw.changed !== undefined) {
-      take({ request: changeOf(raw), action: CHANGED });
+      take({ request: changeOf(raw), loadAction: ACTIONS.changed });
       return;
     }
     if (raw.vary !== undefined) {
-      take({ request: comparisonOf(raw), action: COMPARISON });
+      take({ request: comparisonOf(raw), loadAction: ACTIONS.comparison });
       return;
     }
     const request = afterAbort(runOrCampaign(raw));
     if (args.length > 0 && request.command !== 'campaign')
       throw new CommandError('usage', 'campaign needs --seeds, such as 1..1000, or --for, such as 10m');
-    take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
+    take({ request, loadAction: ACTIONS[request.command] });
   });
 
   for (const subcommand of subcommands.loaded)
@@ -149,6 +153,9 @@ function addSubcommand(
       repeated: command.opts(),
       raw,
     });
-    take({ request: { command: name, ...parsed, ...showOptionsOf(raw) }, action: subcommand });
+    take({
+      request: { command: name, ...parsed, ...showOptionsOf(raw) },
+      loadAction: () => Promise.resolve(subcommand),
+    });
   });
 }

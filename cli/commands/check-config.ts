@@ -100,5 +100,5 @@ docs/reference/configuration-reference.md lists every key. To see their effect, 
     ...(more.length > 0 && { moreFiles: more.map((each) => pathValue('check-config', each)) }),
   }),
   inputs: ({ file, moreFiles = [] }) => [file, ...moreFiles],
-  execute: (request, show, _host, backend) => checkConfig(request, show, backend),
+  execute: async (request, show, _host, loadBackend) => checkConfig(request, show, await loadBackend()),
 };

@@ -67,12 +67,11 @@ export const LIST: Subcommand<ListRequest> = {
   npm run -s sim -- list properties --json
 `),
   read: ({ positionals: [subject], raw }) => listedOf(subject, raw),
-  execute: async (request, show, _host, backend) =>
-    list(
-      request,
-      show,
-      request.system === undefined ? backend : await backend.backendFor(request.system, null),
-    ),
+  async execute(request, show, _host, loadBackend) {
+    const backend = await loadBackend();
+    const { system } = request;
+    return list(request, show, system === undefined ? backend : await backend.backendFor(system, null));
+  },
 };
 
 /**

@@ -1,7 +1,5 @@
 import { Option } from 'commander';
-import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
-import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
-import { NEARBY_RUNS } from '../../runner/fix/check-fix.ts';
+import { DEFAULT_OUT, NEARBY_RUNS, STANDARD_SCENARIO } from '../../runner/backend/run-request.ts';
 import { DEFAULT_CHANGE_SEEDS } from './change.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
 import { DEFAULT_COMPARED_SEEDS } from './comparison.ts';
@@ -38,7 +36,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       new Option(
         '--scenario <NAME>',
-        `a name from list scenarios, or the path of a YAML file (default: ${DEFAULT_SYSTEM.catalogue.standard})`,
+        `a name from list scenarios, or the path of a YAML file (default: ${STANDARD_SCENARIO})`,
       ),
       new Option('--report', 'write the HTML report, also of a passing run or of a campaign'),
       new Option('--verbose', 'print detailed tables before the summary'),

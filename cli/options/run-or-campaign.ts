@@ -3,7 +3,7 @@ import { queueAddress } from '../../runner/backend/queue-address.ts';
 import { seedsOf, shardValue } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
-import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
+import { STANDARD_SCENARIO } from '../../runner/backend/run-request.ts';
 import type { RunOptions } from '../../runner/backend/run-request.ts';
 import type { CampaignCommand, JunitOptions, RunCommand, ShowOptions } from './command-request.ts';
 import { keysOf } from './key-values.ts';
@@ -92,7 +92,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
 export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & JunitOptions {
   return {
     scenario: scenarioOf(raw),
-    ...(raw.scenario === DEFAULT_SYSTEM.catalogue.standard &&
+    ...(raw.scenario === STANDARD_SCENARIO &&
       (raw.properties ?? raw.mutant) !== undefined && { keepsScenario: true }),
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
     durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
@@ -151,9 +151,7 @@ const OF_CLUSTERS = ['scenario', 'nodes', 'config'] as const;
 
 function scenarioOf(raw: RawOptions): string {
   if (raw.system === undefined)
-    return raw.scenario === undefined
-      ? DEFAULT_SYSTEM.catalogue.standard
-      : pathValue('--scenario', raw.scenario);
+    return raw.scenario === undefined ? STANDARD_SCENARIO : pathValue('--scenario', raw.scenario);
   const other = OF_CLUSTERS.find((name) => raw[name] !== undefined);
   if (other === 'scenario') throw scenarioWithSystemError();
   if (other !== undefined) throw new CommandError('usage', `--${other} cannot be used with --system`);

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { suiteWithError, emptySuite, junitDocument } from '../../reports/index.ts';
 import type { JunitSuite } from '../../reports/index.ts';
 import { relativePath } from '../../reports/paths.ts';
-import { ProtectedFiles } from '../../runner/files/inputs.ts';
+import { ProtectedFiles } from '../../runner/files/protected-files.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost } from '../command-host.ts';

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { formatCount, printable, printableFile } from '../../reports/index.ts';
 import { joinPath } from '../../reports/paths.ts';
 import { setAside } from '../../runner/files/earlier-output.ts';
-import { ProtectedFiles } from '../../runner/files/inputs.ts';
+import { ProtectedFiles } from '../../runner/files/protected-files.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';

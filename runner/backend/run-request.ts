@@ -138,6 +138,12 @@ export interface GateIdentity {
 /** Where traces and reports go by default, as a path from the current directory. */
 export const DEFAULT_OUT = 'reports/out';
 
+/** The scenario that runs if none is named. It is known here, so that options are parsed without loading a system. */
+export const STANDARD_SCENARIO = 'chaos';
+
+/** The default number of nearby runs. */
+export const NEARBY_RUNS = 60;
+
 /** Returns the options that override settings of the scenario. */
 export function changesOf(options: RunOptions): ScenarioChanges {
   const { nodes, durationMicros, config, properties, keys, keepsScenario } = options;

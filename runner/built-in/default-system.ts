@@ -1,12 +1,10 @@
-import {
-  DEFAULT_SCENARIO,
-  FALLBACK_SCENARIO,
-  obstacleToDefault,
-} from '../../scenarios/system/default-scenario.ts';
+import type { DEFAULT_SCENARIO } from '../../scenarios/system/default-scenario.ts';
+import { FALLBACK_SCENARIO, obstacleToDefault } from '../../scenarios/system/default-scenario.ts';
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster, { builtInCluster } from '../../scenarios/index.ts';
 import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/runs/search/raft-systems.ts';
 import { releaseOf, upgradedScenario } from '../../scenarios/system/upgrades.ts';
+import { STANDARD_SCENARIO } from '../backend/run-request.ts';
 import { BUILT_IN_PROBES } from '../coverage/built-in-probes.ts';
 import { scenarioFolder } from './scenario-folder.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
@@ -32,7 +30,7 @@ export const DEFAULT_SYSTEM = {
   loaded,
   form,
   properties: form.propertiesOf(form.plainest),
-  catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
+  catalogue: scenarioFolder(scenarios, STANDARD_SCENARIO satisfies typeof DEFAULT_SCENARIO, form),
   /** The folders with further scenarios, in a checkout. */
   storedFolders: ['kept', 'regressions', 'false-alarms'].map((name) => `${scenarios}/${name}`),
   fallback: FALLBACK_SCENARIO,

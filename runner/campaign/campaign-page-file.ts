@@ -4,7 +4,7 @@ import { campaignPage, runDirectory, withBuild } from '../../reports/index.ts';
 import type { CampaignSummary, Rerun, SlowSeed } from '../../reports/index.ts';
 import { buildName } from '../host/build-name.ts';
 import type { Host } from '../host/host.ts';
-import { ProtectedFiles } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { CompletedRun } from './workers/worker-pool.ts';

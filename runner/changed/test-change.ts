@@ -7,7 +7,7 @@ import { openSystemOf } from '../backend/expect-mutants.ts';
 import type { ChangeRequest, RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
 import { pointsToMeasure } from '../coverage/coverage-result.ts';
-import { ProtectedFiles } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';

@@ -25,7 +25,8 @@ import type {
   CompletedRun,
   SeedRange,
 } from '../campaign/workers/worker-pool.ts';
-import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
+import { inputsOfRun } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { expectWritable, writeFileWhole } from '../files/output-file.ts';
 import { addStepSummary } from '../files/step-summary.ts';
 import { CommandError, asCommandError } from '../host/command-error.ts';

@@ -12,7 +12,7 @@ import {
 import type { CodeCoverage, CodePoint, CoverageFiles, CoverageSummary } from '../../reports/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
-import { ProtectedFiles } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError, reasonOf } from '../host/command-error.ts';
-import type { ProtectedFiles } from './inputs.ts';
+import type { ProtectedFiles } from './protected-files.ts';
 
 /**
  * Moves an earlier run's files to a sibling directory (`chaos-17.old`, then `.old2` and so on), so that the

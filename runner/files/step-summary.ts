@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { printable } from '../../reports/index.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
-import { ProtectedFiles } from './inputs.ts';
+import { ProtectedFiles } from './protected-files.ts';
 import { maskText } from '../../platform/secrets/secrets.ts';
 
 /** The environment variable that names the file of a GitHub Actions step summary. */

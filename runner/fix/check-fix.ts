@@ -5,6 +5,7 @@ import type { RecheckReport } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { WorldCounts } from '../../sim/index.ts';
 import { acceptedProperty } from '../../sim/checks/property/accepted-failure.ts';
+import { NEARBY_RUNS } from '../backend/run-request.ts';
 import type { NearbyOption } from '../backend/run-request.ts';
 import type {
   OpenScenario,
@@ -38,9 +39,6 @@ interface Limit {
   readonly runs: number;
   readonly events: number;
 }
-
-/** The default number of nearby runs. */
-export const NEARBY_RUNS = 60;
 
 /** The fraction of each limit that a kept test gets, because it runs at every commit. */
 const KEPT_SHARE = 0.25;

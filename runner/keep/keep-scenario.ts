@@ -15,7 +15,7 @@ import { isInstalled } from '../host/installed-packages.ts';
 import { PEERS, advisedVersion } from '../host/peer-packages.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import { readInputText } from '../files/scenario-loader.ts';
-import { NEARBY_RUNS } from '../fix/check-fix.ts';
+import { NEARBY_RUNS } from '../backend/run-request.ts';
 import { SHRUNK_WITH_LINES } from '../fix/origin.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';

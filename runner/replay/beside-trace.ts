@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { ProtectedFiles } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 
 /** Returns the path for a file derived from a trace. It is never the trace itself, even through links. */
 export function besideTrace(file: string, ending: string, directory: string): string {

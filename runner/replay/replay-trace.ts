@@ -28,7 +28,7 @@ import type {
 } from '../backend/simulation-backend.ts';
 import { withCode } from '../code/locate-code.ts';
 import { visibleReplay } from '../debug/visible-replay.ts';
-import { ProtectedFiles } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';

@@ -32,7 +32,7 @@ import { withCode } from '../code/locate-code.ts';
 import { buildName } from '../host/build-name.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { setAside } from '../files/earlier-output.ts';
-import type { ProtectedFiles } from '../files/inputs.ts';
+import type { ProtectedFiles } from '../files/protected-files.ts';
 import { differenceOf, isSameRun } from './nondeterminism.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import type { YieldNow } from '../host/slices.ts';

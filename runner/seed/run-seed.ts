@@ -15,7 +15,8 @@ import type { OpenScenario, SimulationBackend } from '../backend/simulation-back
 import { pointsToMeasure, writeCoverage } from '../coverage/coverage-result.ts';
 import type { CoverageResult } from '../coverage/coverage-result.ts';
 import { waitsAfterRun } from '../explain/after-run.ts';
-import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
+import { inputsOfRun } from '../files/inputs.ts';
+import { ProtectedFiles } from '../files/protected-files.ts';
 import { expectWritable } from '../files/output-file.ts';
 import { addStepSummary } from '../files/step-summary.ts';
 import { CommandError } from '../host/command-error.ts';

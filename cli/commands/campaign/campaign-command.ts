@@ -64,8 +64,8 @@ function namesFurtherFailures({ junit, page, shard }: CampaignCommand, { json, v
 /** The action for a range of seeds or a time limit, which runs a campaign. */
 export const CAMPAIGN: Action<CampaignCommand> = {
   inputs: inputsOfRun,
-  async execute(request, show, host, backend) {
-    const system = await openSystemOf(request, host, backend);
+  async execute(request, show, host, loadBackend) {
+    const system = await openSystemOf(request, host, await loadBackend());
     return executeCampaign(request, show, system.host, system.backend);
   },
 };

@@ -14,8 +14,8 @@ import type { Action } from '../../subcommand.ts';
 /** The action for `--vary`, which compares settings. */
 export const COMPARISON: Action<ComparisonCommand> = {
   inputs: inputsOfRun,
-  async execute(request, show, host, backend) {
-    const system = await openSystemOf(request, host, backend);
+  async execute(request, show, host, loadBackend) {
+    const system = await openSystemOf(request, host, await loadBackend());
     const comparison = await runComparison(request, system.host, system.backend);
     if (show.json) show.document(comparisonDocument(comparison, show.requiresComplete));
     else if (show.quiet) show.lines([comparisonVerdictLine(comparison, show.paint)]);

@@ -26,7 +26,8 @@ same version of Lockstep, and the files that the campaign names, in its working 
       throw new CommandError('usage', 'worker needs --queue, the address that the campaign was given');
     return { queue: queueAddress(raw.queue), jobs: jobsOf(raw), mutant: raw.mutant ?? null };
   },
-  async execute(request, _show, host, backend) {
+  async execute(request, _show, host, loadBackend) {
+    const backend = await loadBackend();
     expectBundledWith(request.mutant, host, backend);
     await runWorker(request, host, backend);
     return EXIT.passed;

@@ -11,7 +11,8 @@ import { RUN } from '../run/run-command.ts';
 /** The action for `--changed`. The first run that fails is reported like any single run. */
 export const CHANGED: Action<ChangeCommand> = {
   inputs: inputsOfRun,
-  async execute(request, show, host, backend) {
+  async execute(request, show, host, loadBackend) {
+    const backend = await loadBackend();
     const result = await interruptible(host, (interrupt) => testChange(request, host, backend, interrupt));
     if ('options' in result) {
       const { options, seed, passed } = result;
@@ -25,7 +26,7 @@ export const CHANGED: Action<ChangeCommand> = {
         coverage: false,
         junit: null,
       } as const;
-      return RUN.execute(run, show, host, backend);
+      return RUN.execute(run, show, host, loadBackend);
     }
     if (show.json) show.document(changeDocument(result, show.requiresComplete));
     else show.lines(changeReport(result, show.paint).slice(0, show.quiet ? 1 : undefined));

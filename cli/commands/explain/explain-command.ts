@@ -118,7 +118,7 @@ with only these faults the wait recurs, and without them it does not.
   },
   inputs: ({ trace, run }) => (trace === null ? inputsOfRun(run) : [trace]),
   maxInputBytes: MAX_LINES_BYTES,
-  execute: explain,
+  execute: async (request, show, host, loadBackend) => explain(request, show, host, await loadBackend()),
 };
 
 function isScenario(target: string): boolean {

@@ -90,7 +90,8 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
     };
   },
   inputs: ({ scenario }) => (scenario.startsWith(SHIPPED) ? [] : inputsOfRun({ scenario, config: null })),
-  async execute(request, show, host, backend) {
+  async execute(request, show, host, loadBackend) {
+    const backend = await loadBackend();
     const { scenario, mutant } = request;
     const opened = await backend.backendFor(scenario, mutant);
     // `backendFor` returns the built-in backend itself if the scenario names no system to load.

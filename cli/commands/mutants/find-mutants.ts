@@ -220,7 +220,8 @@ missed. The report then says whether no run reached it, or no property noticed i
     jobs: jobsOf(raw),
     junit: junitOf(raw),
   }),
-  execute: async (request, show, host, backend) => {
+  execute: async (request, show, host, loadBackend) => {
+    const backend = await loadBackend();
     const { system } = request;
     return findMutants(
       request,

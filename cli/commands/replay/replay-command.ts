@@ -44,7 +44,8 @@ nearby runs must pass too, and the run that it was shrunk from.
   }),
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
-  async execute(request, show, host, backend) {
+  async execute(request, show, host, loadBackend) {
+    const backend = await loadBackend();
     const file = await traceFor(request, host, backend);
     if (file !== request.file) show.notes([`The latest trace of ${request.file} is ${file}.`]);
     const replayed = await replayTrace({ ...request, file }, host, backend, (scenario, seed) => {

@@ -110,5 +110,5 @@ report has only the messages.
   }),
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
-  execute: showTrace,
+  execute: async (request, show, host, loadBackend) => showTrace(request, show, host, await loadBackend()),
 };

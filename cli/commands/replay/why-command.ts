@@ -39,7 +39,8 @@ and before which few do. A shrunk run gives the clearest result.
   }),
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
-  async execute(request, show, host, backend) {
+  async execute(request, show, host, loadBackend) {
+    const backend = await loadBackend();
     const { found, curve } = await findDecisiveEvent(request, host, backend);
     if (show.json) show.document({ schema: 1, ...found, curve });
     else show.lines(decisiveEventReport(found, show.paint).slice(0, show.quiet ? 1 : undefined));

@@ -62,8 +62,8 @@ function detailOf({ quiet, json, verbose }: ShowOptions): ReportDetail {
 /** The action for a single run: `--seed`, or no subcommand and no range of seeds. */
 export const RUN: Action<RunCommand> = {
   inputs: inputsOfRun,
-  async execute(request, show, host, backend) {
-    const system = await openSystemOf(request, host, backend);
+  async execute(request, show, host, loadBackend) {
+    const system = await openSystemOf(request, host, await loadBackend());
     return executeRun(request, show, system.host, system.backend);
   },
 };

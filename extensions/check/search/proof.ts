@@ -4,7 +4,7 @@ import { proofs } from '../experiments/proof.ts';
 import type { ExperimentData } from '../experiments/proof.ts';
 import { withRelativeLines } from '../experiments/verdict/calls/reported-calls.ts';
 import type { Host } from '../../../runner/host/host.ts';
-import { ProtectedFiles } from '../../../runner/files/inputs.ts';
+import { ProtectedFiles } from '../../../runner/files/protected-files.ts';
 import { interruptedAt } from '../../../runner/host/interrupt.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { execute } from '../../../runner/run/execute.ts';

@@ -213,5 +213,5 @@ simulation. Exit codes are those of a campaign.
     campaignOf(raw, './system.ts');
     return { specifier, property, calls, options: raw };
   },
-  execute: tryPackage,
+  execute: async (request, show, host, loadBackend) => tryPackage(request, show, host, await loadBackend()),
 };
