@@ -86,7 +86,7 @@ export function runCampaign(
  *
  * The `RunSource` fills `tally`, `inputs` and `hashes`. It counts in seed order without gaps, so the next
  * seed is always `from + tally.runs`, on which resuming relies. `record` is the progress file for `--resume`.
- * It covers only the counting, and is removed before the failures are explained unless Ctrl-C cut that short.
+ * It stays until the last file is written, so that a kill during the long shrinking loses no run.
  */
 async function executeCampaign(
   request: CampaignRequest,
@@ -190,8 +190,7 @@ async function executeCampaign(
     // Ctrl-C during the very last run cuts nothing short.
     const cut = interrupt.pressed() && !isSatisfied() && (to === null || tally.runs < to - from + 1);
     summary = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
-    if (!cut) record.remove();
-    else if (tally.runs > 0) record.write(tally, elapsed(), extraFields());
+    if (cut ? tally.runs > 0 : tally.failures > 0) record.write(tally, elapsed(), extraFields());
     listener.counted?.({ summary, rerun });
     summary = await source.explainFailures(summary);
     const inputFiles = inputsOfRun(request);
@@ -217,16 +216,18 @@ async function executeCampaign(
       };
       shardFile = writeShard(content, request.out, host);
     }
-    const result = {
+    const output = { scenario: scenario.name, out: request.out, inputs: inputFiles };
+    const coverage =
+      pointTally && shard === undefined && tally.runs > 0 && writeCoverage(pointTally, output, host);
+    if (!cut) record.remove();
+    return {
       summary,
       rerun,
       isCutShort: cut,
       record: cut && record.exists ? record.shown : null,
       shardFile,
+      ...(coverage && { coverage }),
     };
-    if (pointTally === undefined || shard !== undefined || tally.runs === 0) return result;
-    const output = { scenario: scenario.name, out: request.out, inputs: inputFiles };
-    return { ...result, coverage: writeCoverage(pointTally, output, host) };
   } catch (error) {
     // The error ends the campaign, but its results so far are still reported.
     listener.failed?.({ summary: summary ?? tally.summary(elapsed(), 'broken-off'), rerun });

@@ -1,4 +1,14 @@
-import { mkdirSync, readFileSync, readdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { withSlashes } from '../../../reports/paths.ts';
@@ -154,6 +164,27 @@ describe('an interrupted campaign', () => {
     await run('--seeds', '1..30');
     expect(seen.size).toBeGreaterThan(5);
     expect(records()).toEqual([]);
+  });
+
+  it('runs no seed again if it was killed while it shrank a failure', async () => {
+    bench.shrinks = 3;
+    bench.outcome = (seed) => resultOf(seed, seed === 2);
+    const [out, atKill] = [join(sandbox.directory, 'reports/out'), join(sandbox.directory, 'at-kill')];
+    sandbox.onYield = () => {
+      if (sandbox.stderr.includes('shrinking') && !existsSync(atKill))
+        cpSync(out, atKill, { recursive: true });
+    };
+    await run('--seeds', '1..20');
+    expect(records()).toEqual([]);
+    sandbox.onYield = () => undefined;
+    rmSync(out, { recursive: true });
+    renameSync(atKill, out);
+    bench.runs.length = 0;
+
+    expect(await run('--seeds', '1..20', '--resume')).toBe(1);
+
+    expect(sandbox.stdout).toMatch(/^VIOLATED {2}chaos: 20 runs[^]*shrunk to/m);
+    expect(new Set(bench.runs.map(({ seed }) => seed))).toEqual(new Set([2]));
   });
 
   it('counts the time that it ran before the interruption', async () => {

@@ -21,7 +21,7 @@ import { formatKeyValue } from '../../backend/key-value.ts';
 /** The fields of a record besides the tally's state. */
 type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts' | 'sample'>;
 
-/** The interval at which the record is saved. A campaign that ends sooner has no record. */
+/** The interval at which the record is saved. A campaign that passes sooner has no record. */
 const WRITE_EVERY_MS = 2_000;
 
 /**
