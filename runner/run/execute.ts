@@ -11,6 +11,7 @@ import type {
   Seed,
 } from '../../reports/index.ts';
 import {
+  campaignCommand,
   evidenceIn,
   FailureTimeline,
   failureReport,
@@ -44,6 +45,8 @@ import { TraceOutput } from '../files/trace-output.ts';
 import { maskShownJson } from '../../platform/secrets/secrets.ts';
 
 const BRIEF_NOTE = 'This report is brief. Replay its trace for a fuller causal chain, with source lines.';
+
+const RERUN_NOTE = 'Run it again with: ';
 
 /** A finished run, with its report. */
 export interface ExecutedRun {
@@ -264,7 +267,7 @@ async function writeFailureFiles(
     if (!(error instanceof CommandError) || error.kind !== 'output') throw error;
     // The verdict must not be lost with its files.
     const found = `Seed ${execution.seed} of ${execution.scenario} violated ${violation.property}: ${violation.message}`;
-    const notes = [found, `Run it again with: ${rerunCommand(execution)}`];
+    const notes = [found, `${RERUN_NOTE}${rerunCommand(execution)}`];
     throw new CommandError('output', error.message, { notes, cause: error });
   }
 }
@@ -399,8 +402,19 @@ export async function expectSame(
   if (isSameRun(first, second)) return;
   const { scenario, seed } = execution;
   throw new CommandError('nondeterminism', differenceOf(`seed ${seed} of ${scenario}`, first, second), {
-    notes: [...(await causes()), `Run it again with: ${rerunCommand(execution)}`],
+    notes: [...(await causes()), `${RERUN_NOTE}${rerunCommand(execution)}`],
   });
+}
+
+/**
+ * Returns an error of a campaign's runs with the command that repeats these seeds in one thread, if {@link expectSame} has
+ * thrown it. The difference may come from the runs before, and a single run that passes is never repeated.
+ */
+export function withCampaignCommand(error: unknown, from: number, to: number, rerun: Rerun): unknown {
+  if (!(error instanceof CommandError) || error.kind !== 'nondeterminism') return error;
+  if (error.notes.at(-1)?.startsWith(RERUN_NOTE) !== true) return error;
+  const command = campaignCommand(from, to, 'test' in rerun ? rerun : [...rerun, '--jobs', '1']);
+  return new CommandError(error.kind, error.message, { notes: error.notes.with(-1, RERUN_NOTE + command) });
 }
 
 /** Describes why two runs of one seed may have differed, as far as the kind of system allows. */

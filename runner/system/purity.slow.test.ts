@@ -69,6 +69,18 @@ describe.each([[ONE_RUN], [CAMPAIGN]])(
   },
 );
 
+/** Runs the command that the last error has suggested. */
+function runAsAdvised(): Promise<number> {
+  const [, options = ''] = /Run it again with: .*?(--seed.*)/.exec(sandbox.stderr) ?? [];
+  return run(...options.split(' '));
+}
+
+it('the command that a campaign suggests for data outside a state shows the mistake too', async () => {
+  working('if (input.kind === "timer" && (times += 1) > 1) out.send(0, times);', 'let times = 0;');
+  expect(await run('--system', 'my.ts', '--seeds', '3..9')).toBe(3);
+  expect(await runAsAdvised()).toBe(3);
+});
+
 it.each([1, 2])(
   'a campaign with %i jobs detects data that a process keeps outside its state',
   async (size) => {
@@ -121,6 +133,7 @@ const once = {
     /^error: seed \d of my gave a different result .*: first violated \(once: again\) .*; then passed/,
   );
   expect(sandbox.stderr).toContain('a property or a process keeps data in a module-level variable');
+  expect(await runAsAdvised()).toBe(3);
 });
 
 it('a campaign detects data that a property keeps between runs of programs', async () => {

@@ -8,6 +8,7 @@ import { collectResults } from './collect-results.ts';
 import { withFailureFiles } from './local-failure-files.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
+import { withCampaignCommand } from '../../run/execute.ts';
 import { queuedCampaign } from './queued-campaign.ts';
 import { NoWorkerError } from './queue-progress.ts';
 import { SharedSeeds } from './shared-seeds.ts';
@@ -76,7 +77,12 @@ async function announcedSample(course: RunningCampaign): Promise<SampleRun> {
   const seed = request.shard?.from ?? request.from;
   const run = await runQuietly(seed, here);
   if (run === null) throw new CommandError('interrupted', `interrupted in the run of seed ${seed}`);
-  if (scenario.hasInputs) await new RepeatCheck(scenario, setup.rerun, host).take(run, { ...here, size: 1 });
+  if (scenario.hasInputs)
+    await new RepeatCheck(scenario, setup.rerun, host)
+      .take(run, { ...here, size: 1 })
+      .catch((error: unknown) => {
+        throw withCampaignCommand(error, seed, seed, setup.rerun);
+      });
   course.noteRun(run);
   return sampleOf(run);
 }

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { FailureFiles, SlowSeed } from '../../../reports/index.ts';
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import { CommandError } from '../../host/command-error.ts';
+import { withCampaignCommand } from '../../run/execute.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import { isToBeShrunk } from '../../shrink/shrink-failure.ts';
 import { withShrunkKinds } from '../../shrink/shrink-kinds.ts';
@@ -63,7 +64,8 @@ export async function runsByThreads(
           },
         });
       } catch (error) {
-        if (!(error instanceof CommandError && error.kind === 'interrupted')) throw error;
+        if (!(error instanceof CommandError && error.kind === 'interrupted'))
+          throw withCampaignCommand(error, seeds.from, request.from + tally.runs, setup.rerun);
       } finally {
         progress.end();
         await pool.close();
