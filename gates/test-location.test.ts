@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { thisTest, timeLeft } from './current-test.ts';
+import { locationOf, thisTest, timeLeft } from './current-test.ts';
 import { commandOf } from './test-location.ts';
 
 describe('the test location of a gate', () => {
@@ -7,6 +7,16 @@ describe('the test location of a gate', () => {
     expect(thisTest()).toEqual({
       test: 'the test location of a gate > is the currently running test',
       file: 'gates/test-location.test.ts',
+    });
+  });
+
+  describe.concurrent('in a concurrent suite', () => {
+    it.for(['first', 'second'])('is the %s', async (name, { task }) => {
+      await Promise.resolve();
+      expect(locationOf(task)).toMatchObject({
+        test: `the test location of a gate > in a concurrent suite > is the ${name}`,
+        file: 'gates/test-location.test.ts',
+      });
     });
   });
 
