@@ -112,6 +112,17 @@ it.each([
   expect(findingLines({ ...raceWith([]), subjects }, plainPaint)).toContain(`  B  ${text}`);
 });
 
+it('names the headers in which two otherwise equal requests differ', () => {
+  const { route, request } = subject('PUT /a as ann');
+  const subjects = ['1', '2'].map((key) => ({
+    route,
+    request: { ...request, headers: { ...request.headers, accept: '*/*', 'idempotency-key': key } },
+  }));
+  expect(findingLines({ ...raceWith([]), subjects }, plainPaint)).toContain(
+    '  B  the same request, with another idempotency-key',
+  );
+});
+
 it('shows the connection and the transaction of each call, and a write that bypasses its transaction', () => {
   const [client, pool] = [{}, {}];
   const calls = [

@@ -1,10 +1,11 @@
 import { maskWhole } from '../../../platform/secrets/secrets.ts';
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { shortenContent } from '../../programs/api/simulation.ts';
 import { columns, formatCount, replayCommand } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
 import type { ConfirmedFinding, MajorFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
-import { userOf } from '../experiments/plan/variants.ts';
+import { asUserOf, userOf } from '../experiments/plan/variants.ts';
 import type { Subject } from '../experiments/probes/probe.ts';
 import type { Mechanism } from '../experiments/verdict/defect.ts';
 import { shownId } from '../experiments/verdict/finding.ts';
@@ -146,10 +147,16 @@ function requestText({ request }: Subject): string {
 }
 
 function otherText(second: Subject, first: Subject): string {
-  const text =
-    requestText(second) === requestText(first) && second.request.body === first.request.body
-      ? 'the same request'
-      : requestText(second);
+  const isAlike = requestText(second) === requestText(first) && second.request.body === first.request.body;
   const users = [first, second].map(({ request }) => userOf(request));
-  return users[0] === users[1] || users.includes('') ? text : `${text}, with other credentials`;
+  const [own, other] = [first.request.headers, asUserOf(second.request, first.request).headers];
+  const headers = Object.keys({ ...own, ...other }).filter(
+    (name) => !isDeepStrictEqual(own[name], other[name]),
+  );
+  const differences = [
+    ...(users[0] === users[1] || users.includes('') ? [] : ['other credentials']),
+    ...(isAlike && headers.length > 0 ? [`another ${headers.join(', ')}`] : []),
+  ];
+  const text = isAlike ? 'the same request' : requestText(second);
+  return differences.length === 0 ? text : `${text}, with ${differences.join(' and ')}`;
 }
