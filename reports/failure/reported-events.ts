@@ -140,19 +140,55 @@ function changedParts(before: unknown, after: unknown, path: string): readonly s
   if (is === undefined) return [`${name} is removed`];
   const items =
     is.length > MAX_LENGTH && Array.isArray(before) && Array.isArray(after)
-      ? changedItems(before, after)
+      ? changedItems(before, after, path)
       : [];
-  return (items.length > 0 ? items : [`becomes ${brief(is)}`]).map((change) => `${name} ${change}`);
+  return items.length > 0 ? items : [`${name} becomes ${briefBeside(is, was)}`];
 }
 
-/** Describes the items that a list has lost and gained. The start of a long list would not show them. */
-function changedItems(before: readonly unknown[], after: readonly unknown[]): readonly string[] {
-  const only = (verb: string, items: readonly unknown[], others: readonly unknown[]): readonly string[] => {
+/**
+ * Describes the rows that have changed in a list, and the items that it has lost and gained. The start of a long list would
+ * not show them.
+ */
+function changedItems(
+  before: readonly unknown[],
+  after: readonly unknown[],
+  path: string,
+): readonly string[] {
+  const [earlier, later] = [rowsByKey(before), rowsByKey(after)];
+  const keys = [...later.keys()].filter((key) => earlier.has(key));
+  const changed = keys.flatMap((key) =>
+    changedParts(earlier.get(key), later.get(key), `${path === '' ? 'state' : path}[${brief(key)}]`),
+  );
+  const rows = new Set(keys.flatMap((key) => [earlier.get(key), later.get(key)]));
+  const only = (items: readonly unknown[], others: readonly unknown[]): string => {
     const known = new Set(others.map((item) => JSON.stringify(item)));
-    const found = items.map((item) => JSON.stringify(item)).filter((item) => !known.has(item));
-    return found.length === 0 ? [] : [`${verb} ${brief(found.join(', '))}`];
+    const texts = items.filter((item) => !rows.has(item)).map((item) => JSON.stringify(item));
+    return texts.filter((text) => !known.has(text)).join(', ');
   };
-  return [...only('loses', before, after), ...only('gains', after, before)];
+  const [name, lost, gained] = [path === '' ? 'the state' : path, only(before, after), only(after, before)];
+  return [
+    ...changed,
+    ...(lost === '' ? [] : [`${name} loses ${briefBeside(lost, gained)}`]),
+    ...(gained === '' ? [] : [`${name} gains ${briefBeside(gained, lost)}`]),
+  ];
+}
+
+/** Returns the records of a list by the JSON of their first field. It is empty unless that field identifies each item. */
+function rowsByKey(items: readonly unknown[]): ReadonlyMap<string, unknown> {
+  const rows = new Map(
+    items.filter(isRecord).map((row) => [JSON.stringify(Object.values(row)[0] ?? null), row]),
+  );
+  return rows.size === items.length ? rows : new Map();
+}
+
+/** The number of characters that are shown before the first one in which two long values differ. */
+const CONTEXT_LENGTH = 12;
+
+/** Shortens a text so that it still shows where it begins to differ from another. */
+function briefBeside(text: string, other = ''): string {
+  let same = 0;
+  while (same < text.length && text[same] === other[same]) same += 1;
+  return same < MAX_LENGTH ? brief(text) : `…${brief(text.slice(same - CONTEXT_LENGTH))}`;
 }
 
 function brief(text: string): string {
