@@ -4,20 +4,26 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { runSliced } from '../../../runner/host/slices.ts';
 import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
-import { checkInSlices } from '../../../sim/index.ts';
-import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../../sim/index.ts';
+import { ANYTHING, checkInSlices } from '../../../sim/index.ts';
+import type {
+  LinearizabilityOptions,
+  LinearizabilityVerdict,
+  Scalar,
+  ScalarState,
+} from '../../../sim/index.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { integerValue, pathValue } from '../../options/values.ts';
 import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
-import type { Request, Subcommand } from '../../subcommand.ts';
+import type { Request, Subcommand, SubcommandArguments } from '../../subcommand.ts';
 import { findFailedWrite } from './failed-write.ts';
 import { historyInSlices } from './history-file.ts';
 import { HISTORY_MODELS, rulesOf } from './history-models.ts';
 import type { HistoryModel } from './history-models.ts';
 import { initialOption, initialValue } from './initial-value.ts';
+import { hasInitialValues } from './unknown-initial.ts';
 import { failedWriteReport, operationDocument, windowDocument, windowReport } from './window-report.ts';
 
 /** The options of the `check-history` command. */
@@ -26,6 +32,8 @@ export interface CheckHistoryRequest extends Request {
   readonly model: HistoryModel;
   /** The initial value of each register or key. Default: none. */
   readonly initial?: Scalar;
+  /** Whether each register or key may start with any value. */
+  readonly isInitialUnknown?: true;
   /** The maximum number of search steps, or null for the default. */
   readonly steps: number | null;
 }
@@ -40,6 +48,10 @@ const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
   vacuous: EXIT.vacuous,
 };
 
+const OUT_OF_STEPS = 'Give it more steps with --steps, or check a shorter part of the history.';
+const NO_INITIAL_FOUND =
+  'No initial value was found that fits the appends or failed comparisons of a key. Begin the history with a read of each key.';
+
 /**
  * Checks whether a history is linearizable, and if it is not, shows the smallest window of operations that no
  * order explains.
@@ -49,18 +61,23 @@ export async function checkHistory(
   show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
-  const { file, model, steps } = request;
+  const { file, model, steps, isInitialUnknown = false } = request;
   const rules = rulesOf(model, request.initial);
-  const { reader, result, ms, failed } = await interruptible(host, async (interrupt) => {
+  const { reader, result, ms, failed, lacksInitial } = await interruptible(host, async (interrupt) => {
     const yieldNow = async (known: LinearizabilityVerdict | undefined): Promise<void> => {
       await host.yieldNow();
       if (interrupt.pressed()) throw interruptedCheck(file, known);
     };
     const reader = await runSliced(historyInSlices(file, host.directory, rules), yieldNow);
     const start = host.clock();
-    const options = { initial: reader.initial, ...(steps === null ? {} : { steps }) };
+    const initial: ScalarState = isInitialUnknown ? ANYTHING : reader.initial;
+    const options: LinearizabilityOptions<ScalarState> = { initial, ...(steps === null ? {} : { steps }) };
     const checking = checkInSlices(rules.model, reader.events, options);
     const result = await runSliced(checking, yieldNow);
+    const lacksInitial =
+      isInitialUnknown &&
+      result.verdict === 'linearizable' &&
+      !(await runSliced(hasInitialValues(rules, reader.events, options.steps), yieldNow));
     const ms = Math.round((host.clock() - start) * 1000) / 1000;
     const culprit = result.window?.culprit;
     const failed =
@@ -68,12 +85,13 @@ export async function checkHistory(
       (await runSliced(findFailedWrite(rules, reader.events, culprit, options), () =>
         yieldNow(result.verdict),
       ));
-    return { reader, result, ms, failed };
+    return { reader, result, ms, failed, lacksInitial };
   });
   const { events, lines } = reader;
   const { operations } = result;
   // Without any response, every system passes, including one that does nothing.
-  const verdict = events.some(({ kind }) => kind === 'ok') ? result.verdict : 'vacuous';
+  const found = lacksInitial ? 'unknown' : result.verdict;
+  const verdict = events.some(({ kind }) => kind === 'ok') ? found : 'vacuous';
   const { window } = result;
   const other = scalarIn(result.otherInitial);
   const ofWindow = scalarIn(result.windowInitial);
@@ -115,16 +133,22 @@ export async function checkHistory(
     case 'unknown':
       show.lines([
         `${paint.yellow('UNDECIDED')}  ${about}`,
-        ...(show.quiet
-          ? []
-          : ['', 'Give it more steps with --steps, or check a shorter part of the history.']),
+        ...(show.quiet ? [] : ['', lacksInitial ? NO_INITIAL_FOUND : OUT_OF_STEPS]),
       ]);
       break;
     case 'not-linearizable':
       show.lines([
         ...(show.quiet || window === undefined
           ? []
-          : [...windowReport(shownOperations, { ...window, initial: reader.initial }, file, paint), '']),
+          : [
+              ...windowReport(
+                shownOperations,
+                { ...window, fromStart: window.fromStart && !isInitialUnknown, initial: reader.initial },
+                file,
+                paint,
+              ),
+              '',
+            ]),
         ...(show.quiet || failedWrite === undefined ? [] : failedWriteReport(failedWrite)),
         ...(show.quiet ? [] : initialValueHint(request, other, ofWindow)),
         `${paint.red('NOT LINEARIZABLE')}  ${about}`,
@@ -134,23 +158,27 @@ export async function checkHistory(
 }
 
 /**
- * Suggests the initial value that would make the whole history or the window linearizable, with the command
- * that passes it.
+ * Suggests the initial value that makes the whole history linearizable. If one explains only the window, the keys may have
+ * started with different values, so it suggests a check that assumes none. No further advice follows either command.
  */
 function initialValueHint(
   { file, model }: CheckHistoryRequest,
   ofAll: Scalar | undefined,
   ofWindow: Scalar | undefined,
 ): string[] {
-  const initial = ofAll ?? ofWindow;
-  if (initial === undefined) return [];
-  const objects = model === 'kv' ? 'each key' : 'the register';
-  const value = JSON.stringify(initial);
+  const command = `  ${COMMAND} check-history ${shellQuote(file)} --model ${model}`;
+  if (ofAll !== undefined) {
+    const objects = model === 'kv' ? 'each key' : 'the register';
+    return [
+      `The history is linearizable if ${objects} starts with ${JSON.stringify(ofAll)}. If it does, pass the initial value:`,
+      `${command} ${initialOption(ofAll)}`,
+      '',
+    ];
+  }
+  if (ofWindow === undefined) return [];
   return [
-    ofAll === undefined
-      ? `This response is correct if ${objects} starts with ${value}, but then a later one is wrong. To see that one, pass the initial value:`
-      : `The history is linearizable if ${objects} starts with ${value}. If it does, pass the initial value:`,
-    `  ${COMMAND} check-history ${shellQuote(file)} --model ${model} ${initialOption(initial)}`,
+    `This response is correct if its ${model === 'kv' ? 'key' : 'register'} starts with ${JSON.stringify(ofWindow)}. To check the history for any initial values:`,
+    `${command} --initial-unknown`,
     '',
   ];
 }
@@ -180,6 +208,7 @@ export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
   options: [
     ['--model <MODEL>', `the data model: ${HISTORY_MODELS.join(', ')}`],
     ['--initial <VALUE>', 'initial value of each register or key, such as 0 (default: none)'],
+    ['--initial-unknown', 'each register or key may start with any value'],
     ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
   ],
   accepts: OUTPUT_OPTIONS,
@@ -208,18 +237,28 @@ The history.edn of Jepsen and Maelstrom has the same fields, and so have the log
 
 Exit codes: 0 linearizable; 1 not linearizable: the smallest window that no order explains is shown;
 2 invalid file: line and column are reported; 4 vacuous: no operation was completed (none has type
-ok), or undecided: the search reached the limit of --steps.
+ok), or undecided: the search reached the limit of --steps, or found no initial value that fits.
 `),
-  read: ({ positionals: [file = ''], own: { model, initial, steps } }) => ({
+  read: ({ positionals: [file = ''], own: { model, steps, ...own } }) => ({
     file: pathValue('check-history', file),
     model: historyModelOf(model),
-    ...(typeof initial === 'string' ? { initial: initialValue(initial) } : {}),
+    ...initialOf(own),
     steps: typeof steps === 'string' ? integerValue('--steps', steps, 1, MAX_STEPS) : null,
   }),
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
   execute: checkHistory,
 };
+
+function initialOf({
+  initial,
+  initialUnknown,
+}: SubcommandArguments['own']): Pick<CheckHistoryRequest, 'initial' | 'isInitialUnknown'> {
+  if (initialUnknown === undefined)
+    return typeof initial === 'string' ? { initial: initialValue(initial) } : {};
+  if (initial !== undefined) throw new CommandError('usage', 'give either --initial or --initial-unknown');
+  return { isInitialUnknown: true };
+}
 
 function historyModelOf(model: string | true | undefined): HistoryModel {
   const known = HISTORY_MODELS.find((each) => each === model);

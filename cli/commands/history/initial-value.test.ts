@@ -50,18 +50,47 @@ describe('the initial value of a register', () => {
 
   const read3 = `{:process 1, :type :invoke, :f :read} {:process 1, :type :ok, :f :read, :value 3}`;
 
-  it('is also suggested if it explains the first wrong response but not a later one', async () => {
+  it('is left open if one explains the first wrong response but not a later one', async () => {
     const text = `${edn}\n${read3}`;
     expect(await check(text, 'register')).toBe(1);
-    expect(sandbox.stdout).toContain(
-      'This response is correct if the register starts with 0, but then a later one is wrong.',
-    );
-    expect(sandbox.stdout).toContain('check-history history --model register --initial=0\n');
+    expect(sandbox.stdout).toContain('This response is correct if its register starts with 0.');
+    expect(sandbox.stdout).toContain('check-history history --model register --initial-unknown\n');
     expect(await check(text, 'register', '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ windowLinearizableFrom: 0 });
-    expect(await check(text, 'register', '--initial=0')).toBe(1);
-    expect(sandbox.stdout).toMatch(/read +3 .*no order explains this response/);
+    expect(await check(text, 'register', '--initial-unknown')).toBe(1);
+    expect(sandbox.stdout).toMatch(/for any earlier state[^]*read +3 .*no order explains this response/);
     expect(sandbox.stdout).not.toContain('--initial');
+  });
+
+  /** Returns a history in which one process completes these operations in turn. */
+  const inTurn = (...operations: object[]): string =>
+    operations
+      .flatMap((each) =>
+        ['invoke', 'ok'].map((type) => JSON.stringify({ process: 0, type, key: 'a', ...each })),
+      )
+      .join('\n');
+
+  it('can differ between keys, for which the advice leads to a verdict', async () => {
+    const text = inTurn({ f: 'read', value: 7 }, { f: 'read', key: 'b', value: 8 });
+    expect(await check(text, 'register')).toBe(1);
+    const [advice = ''] = /--initial\S*/.exec(sandbox.stdout) ?? [];
+    expect(await check(text, 'register', advice)).toBe(0);
+  });
+
+  const failedCas = { f: 'cas', value: [1, 2], result: false };
+  const append = { f: 'append', value: 'x' };
+
+  it.each([
+    ['cas-register', [failedCas, { f: 'read', value: 5 }], 0],
+    ['cas-register', [failedCas, { f: 'read', value: 1 }], 4],
+    ['kv', [{ f: 'get', value: 'a' }, append, { f: 'get', value: 'ax' }], 0],
+    ['kv', [append, { f: 'get', value: 'y' }], 4],
+  ])('must exist for a pass, even if it is unknown: %s, %j', async (model, operations, code) => {
+    expect(await check(inTurn(...operations), model, '--initial-unknown')).toBe(code);
+  });
+
+  it('cannot be both given and unknown', async () => {
+    expect(await check(edn, 'register', '--initial=0', '--initial-unknown')).toBe(2);
   });
 
   it('is not suggested if it would not help', async () => {

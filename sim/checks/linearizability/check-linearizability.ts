@@ -40,7 +40,7 @@ export interface LinearizabilityResult<Input, Output, State = unknown> {
 }
 
 /** The default step limit, which takes about ten seconds and at most a few hundred megabytes. */
-const DEFAULT_STEPS = 50_000_000;
+export const DEFAULT_STEPS = 50_000_000;
 
 /**
  * Checks whether a history is linearizable: whether each operation can take effect atomically between its invocation
