@@ -20,7 +20,7 @@ interface Ring {
   readonly seed: number;
   /** The node that has the bug. */
   readonly faulty: number;
-  readonly bug: 'drops the job' | 'sends it nowhere' | 'forgets its timer';
+  readonly bug: 'drops the job' | 'sends it nowhere' | 'forgets its timer' | 'ignores its timer';
 }
 
 const REQUEST_AT = 4 * SECOND;
@@ -37,6 +37,7 @@ function nodeOf({ size, faulty, bug }: Ring): Process<ProcessTypes> {
   }
   function onBeat(state: State, out: Outbox<ProcessTypes>): void {
     const isBroken = state.self === faulty && state.beats >= GOOD_BEATS;
+    if (isBroken && bug === 'ignores its timer') return;
     out.send((state.self + 1) % size, { kind: 'heartbeat' });
     if (!isBroken || bug !== 'forgets its timer') out.setTimer(0, BEAT, BEAT);
   }
@@ -124,6 +125,21 @@ it('follows a request to the one step at which it has ended, whatever else the n
       });
     }),
     { seed: 1, numRuns: 12 },
+  ));
+
+it('shows the step in which a timer has fired and done nothing, with its function, before the rare code', () =>
+  fc.assert(
+    fc.property(rings('ignores its timer'), async (ring) => {
+      const [first] = await cluesOf(ring, false);
+      expect(first?.entries).toMatchObject([
+        {
+          node: `n${ring.faulty}`,
+          text: 'beat timer fires; at other times, that step sends heartbeat',
+          line: { inFunction: 'onBeat' },
+        },
+      ]);
+    }),
+    { seed: 1, numRuns: 4 },
   ));
 
 it('does not say that a message is not received if the log has dropped steps after the request', async () => {

@@ -5,6 +5,7 @@ import type { YieldNow } from '../../host/slices.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { DecidingLines } from './deciding-line.ts';
+import { idleTimerEntries } from './idle-timer.ts';
 import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
 import { logSteps } from './step-log.ts';
@@ -23,7 +24,7 @@ interface MissedWait {
 }
 
 /**
- * Finds the clues to where a wait got stuck: the branches of its request,
+ * Finds the clues to where a wait got stuck: the branches of its request, or else a timer that did nothing,
  * and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
  */
 export async function explainWait(
@@ -52,7 +53,10 @@ export async function explainWait(
   };
   const exact =
     request === null
-      ? { title: '', entries: [] }
+      ? {
+          title: 'A timer that last fired without sending anything or setting a timer',
+          entries: idleTimerEntries(wait, node, new DecidingLines(wait)),
+        }
       : {
           title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
           entries: requestEntries(wait, request, new DecidingLines(wait)),
