@@ -175,7 +175,6 @@ describe('an interrupted campaign', () => {
         cpSync(out, atKill, { recursive: true });
     };
     await run('--seeds', '1..20');
-    expect(records()).toEqual([]);
     sandbox.onYield = () => undefined;
     rmSync(out, { recursive: true });
     renameSync(atKill, out);
@@ -185,6 +184,7 @@ describe('an interrupted campaign', () => {
 
     expect(sandbox.stdout).toMatch(/^VIOLATED {2}chaos: 20 runs[^]*shrunk to/m);
     expect(new Set(bench.runs.map(({ seed }) => seed))).toEqual(new Set([2]));
+    expect(records()).toEqual([]);
   });
 
   it('counts the time that it ran before the interruption', async () => {
