@@ -140,55 +140,47 @@ function changedParts(before: unknown, after: unknown, path: string): readonly s
   if (is === undefined) return [`${name} is removed`];
   const items =
     is.length > MAX_LENGTH && Array.isArray(before) && Array.isArray(after)
-      ? changedItems(before, after, path)
+      ? changedItems(before, after)
       : [];
-  return items.length > 0 ? items : [`${name} becomes ${briefBeside(is, was)}`];
+  return (items.length > 0 ? items : [`becomes ${brief(is)}`]).map((change) => `${name} ${change}`);
 }
 
 /**
  * Describes the rows that have changed in a list, and the items that it has lost and gained. The start of a long list would
- * not show them.
+ * not show them. Each value stays beside its field's name in JSON, by which a credential is recognised.
  */
-function changedItems(
-  before: readonly unknown[],
-  after: readonly unknown[],
-  path: string,
-): readonly string[] {
+function changedItems(before: readonly unknown[], after: readonly unknown[]): readonly string[] {
   const [earlier, later] = [rowsByKey(before), rowsByKey(after)];
-  const keys = [...later.keys()].filter((key) => earlier.has(key));
-  const changed = keys.flatMap((key) =>
-    changedParts(earlier.get(key), later.get(key), `${path === '' ? 'state' : path}[${brief(key)}]`),
-  );
-  const rows = new Set(keys.flatMap((key) => [earlier.get(key), later.get(key)]));
+  const paired = new Set<unknown>();
+  const changed = [...later].flatMap(([key, row]) => {
+    const old = earlier.get(key);
+    if (old === undefined) return [];
+    const fields = Object.entries(row).filter(
+      ([name, value]) => JSON.stringify(value) !== JSON.stringify(old[name]),
+    );
+    if (fields.length === 0) return [];
+    paired.add(old).add(row);
+    return [`has ${brief(JSON.stringify(Object.fromEntries(fields)))} in ${brief(key)}`];
+  });
   const only = (items: readonly unknown[], others: readonly unknown[]): string => {
     const known = new Set(others.map((item) => JSON.stringify(item)));
-    const texts = items.filter((item) => !rows.has(item)).map((item) => JSON.stringify(item));
-    return texts.filter((text) => !known.has(text)).join(', ');
+    const texts = items.filter((item) => !paired.has(item)).map((item) => JSON.stringify(item));
+    return brief(texts.filter((text) => !known.has(text)).join(', '));
   };
-  const [name, lost, gained] = [path === '' ? 'the state' : path, only(before, after), only(after, before)];
+  const [lost, gained] = [only(before, after), only(after, before)];
+  if (lost !== '' && lost === gained) return [...changed, `changes the end of ${lost}`];
   return [
     ...changed,
-    ...(lost === '' ? [] : [`${name} loses ${briefBeside(lost, gained)}`]),
-    ...(gained === '' ? [] : [`${name} gains ${briefBeside(gained, lost)}`]),
+    ...(lost === '' ? [] : [`loses ${lost}`]),
+    ...(gained === '' ? [] : [`gains ${gained}`]),
   ];
 }
 
-/** Returns the records of a list by the JSON of their first field. It is empty unless that field identifies each item. */
-function rowsByKey(items: readonly unknown[]): ReadonlyMap<string, unknown> {
-  const rows = new Map(
-    items.filter(isRecord).map((row) => [JSON.stringify(Object.values(row)[0] ?? null), row]),
-  );
+/** Returns the records of a list by their first field, as JSON. It is empty unless that field identifies each item. */
+function rowsByKey(items: readonly unknown[]): ReadonlyMap<string, Readonly<Record<string, unknown>>> {
+  const keyOf = (row: object): string => JSON.stringify(Object.fromEntries(Object.entries(row).slice(0, 1)));
+  const rows = new Map(items.filter(isRecord).map((row) => [keyOf(row), row]));
   return rows.size === items.length ? rows : new Map();
-}
-
-/** The number of characters that are shown before the first one in which two long values differ. */
-const CONTEXT_LENGTH = 12;
-
-/** Shortens a text so that it still shows where it begins to differ from another. */
-function briefBeside(text: string, other = ''): string {
-  let same = 0;
-  while (same < text.length && text[same] === other[same]) same += 1;
-  return same < MAX_LENGTH ? brief(text) : `…${brief(text.slice(same - CONTEXT_LENGTH))}`;
 }
 
 function brief(text: string): string {

@@ -15,10 +15,13 @@ it.each([
   [{ a: 1, b: 1 }, { b: 1 }, 'a is removed'],
   [{}, { a: 1, b: 2, c: 3, d: 4, e: 5 }, 'a becomes 1, b becomes 2, c becomes 3 and 2 more'],
   [{ jobs: [...JOBS, 'old'] }, { jobs: [...JOBS, 'new'] }, 'jobs loses "old", jobs gains "new"'],
-  [[{ id: ID, runs: 0 }, OTHER], [OTHER, { id: ID, runs: 1 }], `state["${ID}"].runs becomes 1`],
+  [
+    [{ id: ID, runs: 0 }, OTHER],
+    [OTHER, { id: ID, runs: 1 }],
+    `the state has {"runs":1} in {"id":"${ID.slice(0, 33)}…`,
+  ],
   [{ jobs: [{ id: ID }] }, { jobs: [{ id: ID }, OTHER] }, 'jobs gains {"id":"other","runs":0}'],
-  [[`${LONG}a`], [`${LONG}b`], 'the state loses …xxxxxxxxxxxxa", the state gains …xxxxxxxxxxxxb"'],
-  [{ text: `${LONG}a` }, { text: `${LONG}b` }, 'text becomes …xxxxxxxxxxxxb"'],
+  [[`${LONG}a`], [`${LONG}b`], `the state changes the end of "${LONG.slice(0, 39)}…`],
   [{ job: 1 }, { job: 1 }, null],
 ])('describes the state change from %j to %j', (before, after, words) => {
   expect(formatChange(before, after)).toBe(words);
