@@ -23,7 +23,7 @@ function tablesOf(title: string): readonly (readonly string[])[] {
 /** Returns the files that a file imports or, for a module's index, re-exports from. */
 function importsOf(file: string): readonly string[] {
   const source = readFileSync(join(ROOT, file), 'utf8');
-  return [...source.matchAll(/ from '(\.[^']+)'/g)]
+  return [...source.matchAll(/(?: from |import\()'(\.[^']+)'/g)]
     .map(([, path = '']) => posix.join(posix.dirname(file), path))
     .flatMap((path) => (path.endsWith('/index.ts') ? importsOf(path) : [path]));
 }
