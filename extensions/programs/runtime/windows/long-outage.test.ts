@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
+import type { TimedFault } from '../../../../sim/index.ts';
 import {
   UPGRADE,
   generatedFaults,
@@ -11,17 +12,27 @@ import type { ServiceChanges } from '../testing/service-inputs.ts';
 import { withLongOutage } from './long-outage.ts';
 
 const choices = { hasLongOutages: true, chaos: 62 * SECOND } as const;
+const endOf = ({ at, fault }: TimedFault): number => at + ('for' in fault ? (fault.for ?? 0) : 0);
 
 it('keeps a database stopped for over 20 s in a sixth of the seeds, and starts it before the faults end', () => {
   const plans = generatedFaults(withLongOutage, choices);
   expect(plans).toHaveLength(10);
   const faults = plans.flat();
   const stop = { kind: 'crash', node: 'db', stays: 'down' };
-  for (const { at, fault } of faults) expect(fault).toMatchObject({ ...stop, for: 59 * SECOND - at });
+  for (const { at, fault } of faults) {
+    expect(fault).toMatchObject(stop);
+    expect(endOf({ at, fault })).toBeLessThanOrEqual(59 * SECOND);
+  }
   expect(new Set(faults.map(({ fault }) => 'signal' in fault && fault.signal))).toEqual(
     new Set(['SIGTERM', 'SIGKILL']),
   );
   expect(rangeOf(faults, 'for')[0]).toBeGreaterThan(20_000);
+});
+
+it('ends most outages shortly before the faults end, but some more than half a minute earlier', () => {
+  const ends = generatedFaults(withLongOutage, choices).flat().map(endOf);
+  expect(new Set(ends)).toEqual(new Set([59 * SECOND, 26 * SECOND]));
+  expect(ends.filter((end) => end === 59 * SECOND).length).toBeGreaterThan(ends.length / 2);
 });
 
 it('removes the later faults, but no step of a deployment', () => {

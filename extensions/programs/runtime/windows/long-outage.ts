@@ -13,6 +13,12 @@ const LENGTH_PERCENT = [35, 65] as const;
 const ADDED_SECONDS = [60, 0, 130, 0, 60, 330];
 
 /**
+ * The turn whose outage comes first, so that requests continue for longer than the timers that it has started. One that a
+ * client has not cleared may close a healthy connection.
+ */
+const EARLY_TURN = 3;
+
+/**
  * In some runs, the faults end with a dependency that is stopped, and refuses connections until its clients have used up
  * their retries. After other faults, it either is back within a second, or does not respond at all. In a system without
  * kills, the dependency is isolated instead.
@@ -28,12 +34,13 @@ export function withLongOutage(input: SystemInput, choices: ServiceChoices): Sys
   const round = roundOf(seed, stream);
 
   const percentOfPhase = (percent: number): Micros => wholeMilliseconds((phase * percent) / 100);
-  const length = percentOfPhase(stream.int(...LENGTH_PERCENT));
-  const added = mayLengthen
-    ? (ADDED_SECONDS[Math.floor(round / nodes.length) % ADDED_SECONDS.length] ?? 0) * SECOND
-    : 0;
-  // A few requests still follow it.
-  const end = span.chaos - percentOfPhase(5);
+  const turn = Math.floor(round / nodes.length) % ADDED_SECONDS.length;
+  const isEarly = turn === EARLY_TURN;
+  const length = percentOfPhase(isEarly ? LENGTH_PERCENT[0] : stream.int(...LENGTH_PERCENT));
+  const added = mayLengthen ? (ADDED_SECONDS[turn] ?? 0) * SECOND : 0;
+  // A few requests always precede it and follow it.
+  const margin = percentOfPhase(5);
+  const end = isEarly ? span.chaos - phase + margin + length : span.chaos - margin;
   const from = end - length;
   const fault = outageOf(stream, choices, round, length + added);
   if (fault === null) return input;
