@@ -32,8 +32,8 @@ const CHECK: Extension = {
     {
       name: 'service',
       about: 'this project',
-      execute: async (show, host) =>
-        (await import('../extensions/check/commands/init-service.ts')).initService(show, host),
+      execute: async (...given) =>
+        (await import('../extensions/check/commands/init-service.ts')).initService(...given),
     },
   ],
 };

@@ -1,3 +1,4 @@
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import type { ThreadJob } from '../runner/threads/thread-pool.ts';
 import type { CommandHost } from './command-host.ts';
 import type { ExitCode } from './exit-code.ts';
@@ -26,5 +27,11 @@ export interface ProjectSetup {
   readonly name: string;
   /** What it sets up, for the help. */
   readonly about: string;
-  execute(show: Printer, host: CommandHost): Promise<ExitCode>;
+  /** `tests` is the project's test command, or empty. */
+  execute(
+    tests: readonly string[],
+    show: Printer,
+    host: CommandHost,
+    backend: SimulationBackend,
+  ): Promise<ExitCode>;
 }

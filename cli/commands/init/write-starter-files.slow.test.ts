@@ -89,6 +89,11 @@ describe('init', () => {
     );
   });
 
+  it('refuses a test command for an example', async () => {
+    expect(await run('init', 'postgres', '--', 'npm', 'test')).toBe(2);
+    expect(sandbox.stderr).toContain('init postgres takes no test command');
+  });
+
   it('writes nothing if one of its files exists, and names that file', async () => {
     mkdirSync(pathOf('lockstep'));
     writeFileSync(pathOf(SYSTEM), 'mine');

@@ -28,6 +28,8 @@ const INIT_EXAMPLES: readonly InitExample[] = ['tickets', 'postgres'];
 export interface InitRequest extends Request {
   /** The example to write, or the name of an extension's setup. */
   readonly example: string;
+  /** The test command for a setup; empty if none is given. */
+  readonly tests: readonly string[];
 }
 
 interface Example {
@@ -132,11 +134,19 @@ export function initCommand(setups: readonly ProjectSetup[]): Subcommand<InitReq
   return {
     name: 'init',
     about: 'create an example with a bug, or a system for your own service',
-    positionals: [['[example]', choices.join('; ')]],
+    positionals: [
+      ['[example]', choices.join('; ')],
+      ['[tests...]', 'after service --: the test command from whose run the system is written'],
+    ],
     accepts: OUTPUT_OPTIONS,
-    read: ({ positionals: [example] }) => ({ example: oneOf('init', names, example) ?? 'tickets' }),
-    execute: ({ example }, show, host) =>
-      setups.find(({ name }) => name === example)?.execute(show, host) ??
+    read({ positionals: [given, ...tests] }) {
+      const example = oneOf('init', names, given) ?? 'tickets';
+      if (tests.length > 0 && !setups.some(({ name }) => name === example))
+        throw new CommandError('usage', `init ${example} takes no test command`);
+      return { example, tests };
+    },
+    execute: ({ example, tests }, show, host, backend) =>
+      setups.find(({ name }) => name === example)?.execute(tests, show, host, backend) ??
       init({ example: example as InitExample }, show, host),
   };
 }

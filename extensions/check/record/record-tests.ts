@@ -40,7 +40,8 @@ type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { read
 /**
  * Runs a test command with temporary servers for the system's databases, and records the requests that it
  * makes. If the tests expect a running service, starts the system's first program. Writes the recording
- * beside the system. The tests get the system's variables, except for those named in `withheld`.
+ * beside the system. The tests get the system's variables, except for those named in `withheld`. With
+ * `offersSchema`, it also writes the schema of a database that has begun without tables.
  *
  * The tests may run more than once. If they record nothing and a connection was refused, they run again in
  * the same sandbox, with the service. If placeholders among the variables are `hiding` values of the tests'
@@ -52,7 +53,10 @@ export async function recordTests(
   command: readonly string[],
   loaded: LoadedSystem,
   host: Pick<Host, 'directory' | 'onInterrupt' | 'progress'>,
-  withheld: readonly string[] = [],
+  {
+    withheld = [],
+    offersSchema = true,
+  }: { readonly withheld?: readonly string[]; readonly offersSchema?: boolean } = {},
 ): Promise<TestRecording> {
   const { directory } = host;
   const path = recordingPathOf(resolve(directory, loaded.path));
@@ -154,7 +158,8 @@ export async function recordTests(
             `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,
           );
         if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
-        for (const node of empty) notes.push(...offerSchema(node, requests, loaded.path, directory));
+        for (const node of offersSchema ? empty : [])
+          notes.push(...offerSchema(node, requests, loaded.path, directory));
         const ofTests = variablesSetByTests(
           collector.variables,
           options(forTests).env as Variables,
@@ -191,7 +196,10 @@ export async function recordTests(
     host.progress.notes([
       `The tests load their own ${result.hiding.join(', ')}, so they run again without the example's values.`,
     ]);
-    return await recordTests(command, loaded, host, [...withheld, ...result.hiding]);
+    return await recordTests(command, loaded, host, {
+      withheld: [...withheld, ...result.hiding],
+      offersSchema,
+    });
   } catch (error) {
     throw error instanceof ProgramError ? new CommandError('system', error.message, { cause: error }) : error;
   } finally {

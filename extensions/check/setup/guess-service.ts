@@ -135,6 +135,7 @@ export function guessService(directory: string, testCommand = ''): Guess {
     database: sql === null ? '' : databaseIn(variables, sql),
     mongoLogin: login.mongoLogin,
     ...tables,
+    tableProblems: tables.missing,
     missing: [
       ...(needsDotEnv && !existsSync(join(directory, '.env'))
         ? [

@@ -1,5 +1,6 @@
 import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
+import type { Workload } from './from-tests/workload.ts';
 
 /**
  * The description of a service that is derived from its project's files. Paths are relative to the project's
@@ -32,6 +33,10 @@ export interface Guess {
   readonly migrate: string | null;
   /** Sentences about what the user may have to add to the system. */
   readonly missing: readonly string[];
+  /** Those of them that are about the tables. */
+  readonly tableProblems: readonly string[];
+  /** Absent unless it has been derived from a run of the tests. */
+  readonly workload?: Workload;
 }
 
 /** The node name of each server, which is also its host name. */

@@ -1,4 +1,5 @@
 import type { Variables } from '../project/env-file.ts';
+import { maskText } from '../../../platform/secrets/secrets.ts';
 import { MIN_SECRET_LENGTH, partsOf } from '../../../platform/secrets/recognise.ts';
 
 /** The file beside the system that holds the variables which must not be committed. */
@@ -41,6 +42,18 @@ export function withoutSecrets(
       entries.filter(({ isSecret }) => isSecret === wanted).map(({ name, value }) => [name, value]),
     );
   return { env: select(false), localEnv: select(true) };
+}
+
+/** The strings of a workload that have a credential, each with the name of a variable for it. */
+export function credentialsIn(workload: object): Variables {
+  const found = new Set<string>();
+  JSON.stringify(workload, (_key, value: unknown) => {
+    // The placeholder of a token is in the position of a credential.
+    const text = typeof value === 'string' ? value.replace(/\{[\w$.]+\}$/, '') : '';
+    if (maskText(text) !== text) found.add(value as string);
+    return value;
+  });
+  return Object.fromEntries([...found].map((value, at) => [`TEST_SECRET_${at + 1}`, value]));
 }
 
 /** The text of a `.env` file that dotenv reads back as these variables. */

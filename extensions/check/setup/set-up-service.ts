@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ProgramError } from '../../programs/api/project.ts';
 import { NoViewError } from '../../programs/api/sandbox.ts';
+import { formatCount } from '../../../reports/index.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
@@ -12,12 +13,14 @@ import { showingMigrations } from '../record/command-output.ts';
 import { partsOf } from '../record/real-service.ts';
 import { StaleBuildError, expectCurrentBuild } from '../record/stale-build.ts';
 import { startOnce } from './first-start.ts';
+import { learnFromTests } from './from-tests/learn-from-tests.ts';
+import { withOrigin } from './from-tests/workload.ts';
 import { guessService } from './guess-service.ts';
 import type { Guess } from './guess.ts';
 import { startsToTry } from './observe/choose-start.ts';
 import { startForReal } from './observe/start-for-real.ts';
 import type { BuiltStart } from './observe/start-for-real.ts';
-import { LOCAL_ENV_FILE, envFileText, withoutSecrets } from './secrets.ts';
+import { LOCAL_ENV_FILE, credentialsIn, envFileText, withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
 
 /** The path of the system that describes a project's service. */
@@ -36,6 +39,9 @@ const SERVER_NAMES = {
 
 type SetupHost = Pick<Host, 'directory' | 'progress'>;
 
+/** Returns a function that improves a guess, given the loaded system of a first one. */
+type Learn = (first: LoadedSystem) => Promise<(guess: Guess) => Guess>;
+
 /** A loaded system whose service is known to start. */
 export interface ServiceSetup {
   readonly systemFile: string;
@@ -51,15 +57,23 @@ export interface ServiceSetup {
  *
  * @throws {CommandError} if the service does not start. The file stays, to be corrected.
  */
-export async function setUpService(host: SetupHost, testCommand = ''): Promise<ServiceSetup> {
+export async function setUpService(host: SetupHost, testCommand = '', learn?: Learn): Promise<ServiceSetup> {
   try {
     if (!existsSync(resolve(host.directory, SYSTEM_FILE)))
-      return await showingMigrations(host.progress, () => writeSystem(host, testCommand));
+      return await showingMigrations(host.progress, () => writeSystem(host, testCommand, learn));
     host.progress.notes([`${SYSTEM_FILE} exists, and is left as it is.`]);
     return announced(await showingMigrations(host.progress, () => startSimulated(host, null)), host);
   } catch (error) {
     return suggestInPlace(error);
   }
+}
+
+/** Like {@link setUpService}, but takes the tables, the variables and the requests from a run of the tests. */
+export function setUpFromTests(
+  command: readonly string[],
+  host: SetupHost & Pick<Host, 'onInterrupt'>,
+): Promise<ServiceSetup> {
+  return setUpService(host, command.join(' '), (first) => learnFromTests(command, first, host));
 }
 
 /** Throws an error of the set-up again, with the advice to try the form of `check` that needs none. */
@@ -73,11 +87,11 @@ export function suggestInPlace(error: unknown): never {
  * Guesses a system, observes a real start, and then writes and simulates each candidate until one starts. If
  * none does, the first is written again, so that the file matches the error that is thrown.
  */
-async function writeSystem(host: SetupHost, testCommand: string): Promise<ServiceSetup> {
+async function writeSystem(host: SetupHost, testCommand: string, learn?: Learn): Promise<ServiceSetup> {
   const guess = guessService(host.directory, testCommand);
   const { observed, failures } = await observeStart(guess, host);
-  const candidates = startsToTry(guess, observed, host.directory);
-  if (candidates.length === 0)
+  const guesses = startsToTry(guess, observed, host.directory);
+  if (guesses.length === 0)
     throw new CommandError('usage', 'no script of package.json leads to a Node program that can be started', {
       notes: [
         ...guess.startProblems,
@@ -86,6 +100,8 @@ async function writeSystem(host: SetupHost, testCommand: string): Promise<Servic
         `If it starts in another way, add a script such as "serve": "node server.js", or write ${SYSTEM_FILE}: see docs/your-code/programs.md.`,
       ],
     });
+  const candidates =
+    learn === undefined ? guesses : guesses.map(await learnFrom(guesses, observed, learn, host));
   const errors: CommandError[] = [];
   for (const candidate of candidates) {
     try {
@@ -99,15 +115,7 @@ async function writeSystem(host: SetupHost, testCommand: string): Promise<Servic
       errors.push(error);
     }
   }
-  // An entry that only the view has is the likely cause of any error.
-  const entry = observed?.build.modules.find((module) =>
-    [module, module.replace(/\.\w+$/, '')].includes(observed.entry),
-  );
-  const stale =
-    errors.find((error) => error instanceof StaleBuildError) ??
-    (observed !== null && entry !== undefined
-      ? new StaleBuildError(observed.build.command, entry, host.directory)
-      : undefined);
+  const stale = errors.find((error) => error instanceof StaleBuildError) ?? unbuiltEntry(observed, host);
   if (stale !== undefined) {
     // With this file, the next check would not run the start script, and would take the old build.
     rmSync(resolve(host.directory, SYSTEM_FILE));
@@ -117,6 +125,43 @@ async function writeSystem(host: SetupHost, testCommand: string): Promise<Servic
   write(first, host);
   host.progress.notes([...described(first, observed !== null), ...failures]);
   throw errors[0] as CommandError;
+}
+
+/**
+ * Calls `learn` with the first guess that loads. Its service need not start yet, because it may lack its tables. The file
+ * is removed again, so that a failure does not leave a system which the next attempt would keep.
+ */
+async function learnFrom(
+  guesses: readonly Guess[],
+  observed: BuiltStart | null,
+  learn: Learn,
+  host: SetupHost,
+): ReturnType<Learn> {
+  const errors: unknown[] = [];
+  try {
+    for (const guess of guesses) {
+      write(guess, host);
+      const loaded = await loadSystem(`./${SYSTEM_FILE}`, host.directory).catch(
+        (error: unknown) => void errors.push(error),
+      );
+      if (loaded === undefined) continue;
+      if (observed !== null) expectCurrentBuild(observed.build, loaded, host.directory);
+      return await learn(loaded);
+    }
+    throw unbuiltEntry(observed, host) ?? errors[0];
+  } finally {
+    rmSync(resolve(host.directory, SYSTEM_FILE), { force: true });
+  }
+}
+
+/** The error for an entry that only the view has. It is the likely cause of any other error. */
+function unbuiltEntry(observed: BuiltStart | null, { directory }: SetupHost): StaleBuildError | undefined {
+  const entry = observed?.build.modules.find((module) =>
+    [module, module.replace(/\.\w+$/, '')].includes(observed.entry),
+  );
+  return observed !== null && entry !== undefined
+    ? new StaleBuildError(observed.build.command, entry, directory)
+    : undefined;
 }
 
 /** Starts the project's own scripts for real, until one of them listens. `failures` describes those that did not. */
@@ -153,7 +198,10 @@ async function observeStart(
 
 /** Overwrites a system file. Variables with secrets go into a local env file, which Git is told to ignore. */
 function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
-  const { env, localEnv } = withoutSecrets(guess.env, guess.secrets);
+  const { env, localEnv: variables } = withoutSecrets(guess.env, guess.secrets);
+  const workload = guess.workload && withOrigin(guess.workload, `http://service:${guess.port}`);
+  const credentials = credentialsIn(workload ?? {});
+  const localEnv = { ...variables, ...credentials };
   const folder = dirname(SYSTEM_FILE);
   const hasLocal = Object.keys(localEnv).length > 0;
   if (hasLocal) {
@@ -164,7 +212,10 @@ function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void
     writeFileWhole(resolve(directory, folder, LOCAL_ENV_FILE), envFileText(localEnv), 'private');
   }
   const envFiles = [...guess.envFiles, ...(hasLocal ? [join(folder, LOCAL_ENV_FILE)] : [])];
-  writeFileWhole(resolve(directory, file), systemText({ ...guess, env, envFiles }));
+  writeFileWhole(
+    resolve(directory, file),
+    systemText({ ...guess, env, envFiles, ...(workload && { workload }) }, credentials),
+  );
 }
 
 /** Loads the system and starts its service. If `guess` has written it with another port, that is corrected. */
@@ -191,7 +242,8 @@ function announced(setup: ServiceSetup, { progress }: SetupHost): ServiceSetup {
 }
 
 function described(guess: Guess, wasObserved: boolean): readonly string[] {
-  const { start, envFiles, env, servers, schema, migrate, missing, workflow } = guess;
+  const { start, envFiles, env, servers, schema, migrate, missing, workflow, workload } = guess;
+  const login = workload?.client.login;
   const rows = [
     ['start', `${start ?? ''}${wasObserved ? '' : ' (a guess: it was not seen to start for real)'}`],
     ['servers', servers.map((role) => SERVER_NAMES[role]).join(', ')],
@@ -199,6 +251,8 @@ function described(guess: Guess, wasObserved: boolean): readonly string[] {
     ['CI job', workflow ?? ''],
     ['env files', envFiles.join(', ')],
     ['overrides', Object.keys(env).join(', ')],
+    ['login', login === undefined ? '' : `${login.method} ${login.url}`],
+    ['requests', workload === undefined ? '' : formatCount(workload.requests.length, 'route')],
     ...missing.map((sentence) => ['missing', sentence]),
   ];
   return [

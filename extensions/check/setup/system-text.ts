@@ -1,6 +1,8 @@
+import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
 import { NODE_NAMES } from './guess.ts';
 import type { Guess } from './guess.ts';
+import { LOCAL_ENV_FILE } from './secrets.ts';
 
 const FUNCTIONS: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
@@ -15,19 +17,34 @@ const quoted = (text: string): string =>
 const listed = (texts: readonly string[]): string =>
   texts.length === 1 ? quoted(texts.join('')) : `[${texts.map(quoted).join(', ')}]`;
 
-/** The module `lockstep/system.ts` for a project. Without a start command, it has only the servers. */
-export function systemText({
-  start,
-  port,
-  localhost,
-  envFiles,
-  env,
-  servers,
-  database,
-  mongoLogin,
-  schema,
-  migrate,
-}: Guess): string {
+/** Formats JSON as an expression. A string that is the value of one of the `credentials` becomes a reference to it. */
+function expressionOf(value: unknown, credentials: Variables): string {
+  if (typeof value === 'string') {
+    const name = Object.keys(credentials).find((each) => credentials[each] === value);
+    return name === undefined ? quoted(value) : `local.${name}!`;
+  }
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map((each) => expressionOf(each, credentials)).join(', ')}]`;
+  const fields = Object.entries(value).map(
+    ([key, each]) => `${/^[a-z]\w*$/i.test(key) ? key : quoted(key)}: ${expressionOf(each, credentials)}`,
+  );
+  return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
+}
+
+/**
+ * The module `lockstep/system.ts` for a project. Without a start command, it has only the servers. It reads the
+ * `credentials` of its workload from the local env file.
+ */
+export function systemText(
+  { start, port, localhost, envFiles, env, servers, database, mongoLogin, schema, migrate, workload }: Guess,
+  credentials: Variables = {},
+): string {
+  const hasCredentials = Object.keys(credentials).length > 0;
+  const client =
+    Object.keys(workload?.client ?? {}).length === 0 ? '' : expressionOf(workload?.client, credentials);
+  const requests = (workload?.requests ?? []).map(
+    (request) => `      ${expressionOf(request, credentials)},\n`,
+  );
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';
   const optionsOf = (role: ServerRole): string => {
     const forSql = [
@@ -54,11 +71,20 @@ export function systemText({
     ([name, value]) => `  ${/^\w+$/.test(name) ? name : quoted(name)}: ${quoted(value)},\n`,
   );
   return [
+    ...(hasCredentials
+      ? ["import { readFileSync } from 'node:fs';", "import { parseEnv } from 'node:util';"]
+      : []),
     `import { ${imported.sort().join(', ')} } from 'lockstep';`,
     '',
     ...(envFiles.length === 0 ? [] : [`const envFile = ${listed(envFiles)};`]),
     '// The name of a node is its host name. Recorded tests get these variables too.',
     `const env = {${variables.length === 0 ? '' : '\n'}${variables.join('')}};`,
+    ...(hasCredentials
+      ? [
+          '// The credentials of the tests are in a file that Git ignores.',
+          `const local = parseEnv(readFileSync(new URL('${LOCAL_ENV_FILE}', import.meta.url), 'utf8'));`,
+        ]
+      : []),
     '',
     'export default defineSystem({',
     '  nodes: {',
@@ -69,11 +95,13 @@ export function systemText({
           '    // Remove `tolerate` if a crash should fail the run even while a database is down.',
           `    service: program(${quoted(start)}, { ${shared}, tolerate: [/connect|ECONN|EPIPE|ETIMEDOUT/i] }),`,
         ]),
-    '    client: httpClient(),',
+    `    client: httpClient(${client}),`,
     '  },',
     start === null
       ? `  properties: [always('nothing', () => true)],`
-      : `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
+      : workload !== undefined
+        ? `  requests: {\n    client: [\n${requests.join('')}    ],\n  },`
+        : `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
     '});',
     '',
   ].join('\n');

@@ -15,3 +15,4 @@ export { NoViewError, explainViewErrors } from '../view/no-view-error.ts';
 export { LAUNCHER_NAME, openView } from '../view/open-view.ts';
 export { REAL_FILES_WARNING, REAL_MACHINE, isMachineDisposable } from '../view/view.ts';
 export type { View } from '../view/view.ts';
+export { refillStatements } from '../databases/shared/contents/refill.ts';

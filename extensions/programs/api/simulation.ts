@@ -12,3 +12,5 @@ export type { EndNote } from '../runtime/termination.ts';
 export { LogCollector } from '../script/logs.ts';
 export { exactStack } from '../runtime/labels/user-stack.ts';
 export { ASSERTIONS_HOLD } from '../properties/assertions.ts';
+export { fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
+export type { HttpRequest } from '../runtime/requests/request-types.ts';

@@ -1,0 +1,100 @@
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Sandbox } from '../../../cli/testing/sandbox.ts';
+import { createBackend } from '../../../runner/create-backend.ts';
+
+const APP = `
+  import { createHmac, scryptSync } from 'node:crypto';
+  import express from 'express';
+  import pg from 'pg';
+
+  export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, query_timeout: 2000, connectionTimeoutMillis: 2000 });
+  pool.on('error', () => {});
+  const first = async (...query) => (await pool.query(...query)).rows[0];
+  const hash = (password) => scryptSync(password, 'salt', 16).toString('hex');
+  const sign = (id) => id + '.' + createHmac('sha256', process.env.SIGNING_SECRET).update(id).digest('hex');
+  export const app = express().use(express.json());
+  app.post('/users', async ({ body }, response) =>
+    response.status(201).json(await first('insert into users (email, hash) values ($1, $2) returning id', [body.email, hash(body.password)])));
+  app.post('/login', async ({ body }, response) => {
+    const user = await first('select id from users where email = $1 and hash = $2', [body.email, hash(body.password)]);
+    return user ? response.json({ session: { jwt: sign(String(user.id)) } }) : response.sendStatus(401);
+  });
+  app.use(({ headers: { authorization = '' } }, response, next) =>
+    authorization === 'Token ' + sign(authorization.slice(6).split('.')[0]) ? next() : response.sendStatus(401));
+  app.post('/notes', async ({ body }, response) =>
+    response.status(201).json({ note: await first('insert into notes (slug, topic_id) values ($1, $2) returning id', [body.slug, body.topicId]) }));
+  app.get('/notes/:id', async ({ params }, response) => {
+    const note = await first('select * from notes where id = $1', [params.id]);
+    return note ? response.json(note) : response.sendStatus(404);
+  });
+  app.use((error, _request, response, _next) => response.sendStatus(error.code === '23505' ? 409 : 503));`;
+
+/** The tests create the tables and a topic in a database of their own, and choose the secret of the tokens. */
+const TESTS = `
+  import assert from 'node:assert';
+  import { once } from 'node:events';
+
+  process.env.DATABASE_URL += '_test';
+  process.env.SIGNING_SECRET = 'x7Kq92LmPz41';
+  const { app, pool } = await import('./app.js');
+  await pool.query(\`
+    create table users (id serial primary key, email text unique, hash text);
+    create table topics (id serial primary key, name text);
+    create table notes (id serial primary key, slug text unique, topic_id int not null references topics);
+    insert into topics (name) values ('food')\`);
+  const server = app.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const headers = { 'content-type': 'application/json' };
+  const send = async (path, json) => {
+    const options = json && { method: 'POST', body: JSON.stringify(json) };
+    const response = await fetch('http://127.0.0.1:' + server.address().port + path, { headers, ...options });
+    assert.ok(response.ok, path);
+    return response.json();
+  };
+  const user = { email: 'ann@example.com', password: 'Zr8vB3nQ5wT1' };
+  await send('/users', user);
+  headers.authorization = 'Token ' + (await send('/login', user)).session.jwt;
+  const { note } = await send('/notes', { slug: 'milk', topicId: 1 });
+  await send('/notes/' + note.id);
+  server.close().closeAllConnections();
+  await pool.end();`;
+
+function projectWith(tests: string) {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const pathOf = (file: string): string => join(sandbox.directory, file);
+  const scripts = { start: 'node server.js', test: 'node test.js' };
+  symlinkSync(resolve('node_modules'), pathOf('node_modules'));
+  for (const [file, text] of Object.entries({
+    'package.json': JSON.stringify({ type: 'module', scripts, dependencies: { express: '*', pg: '*' } }),
+    '.env.example': 'DATABASE_URL=postgres://localhost/notes',
+    'app.js': APP,
+    'server.js': "(await import('./app.js')).app.listen(4100);",
+    'test.js': tests,
+  }))
+    writeFileSync(pathOf(file), text);
+  const init = (): Promise<number> =>
+    sandbox.run(createBackend(sandbox.host()), 'init', 'service', '--', 'node', 'test.js');
+  return { sandbox, pathOf, init };
+}
+
+it('writes a system from a run of the tests, whose first seed logs in and writes rows', async () => {
+  const { sandbox, pathOf, init } = projectWith(TESTS);
+  expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
+  expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
+  expect(sandbox.stdout).toMatch(/work .*\d\d+ (?:rows written )?to notes/);
+  expect(sandbox.stdout).not.toMatch(/× 40\d/);
+  const committed = ['system.ts', 'from-tests/schema.sql', 'from-tests/rows.sql'];
+  const text = committed.map((file) => readFileSync(pathOf(`lockstep/${file}`), 'utf8')).join('');
+  expect(text).toContain('http://service:4100/notes/{notes.note.id}');
+  expect(text).not.toMatch(/x7Kq92LmPz41|Zr8vB3nQ5wT1/);
+});
+
+it('leaves no system if the tests make no request, so that the next attempt records them again', async () => {
+  const { sandbox, pathOf, init } = projectWith('');
+  expect(await init()).toBe(2);
+  expect(sandbox.stderr).toContain('no HTTP request was recorded');
+  expect(existsSync(pathOf('lockstep/system.ts'))).toBe(false);
+});

@@ -1,0 +1,67 @@
+import type { Exchange } from './exchange.ts';
+
+/** Matches the usual forms of an id: a number, a UUID, and an ObjectId. */
+const ID = /^(?:\d+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{24})$/i;
+
+/** Matches the fields of a response by which later requests may name a row. */
+const KEY_FIELD = /(?:^|\.)(?:_?id|uuid|slug|code|key)$/;
+
+/** Whether a text has the form of an id. */
+export function isId(text: string): boolean {
+  return ID.test(text);
+}
+
+/** Reduces `order-items`, `order_item_id` and `orderItemId` to one word. */
+function stemOf(name: string): string {
+  return name
+    .replace(/(?:Id|_id)$/, '')
+    .replace(/[^a-z]/gi, '')
+    .toLowerCase()
+    .replace(/(?:ies|[sey])+$/, '');
+}
+
+/** The rows that the tests have created through a route such as `POST /orders`, and that later requests name. */
+export class CreatedRows {
+  /** The requests of each such route, by the stem of its path's last segment. */
+  private readonly routes: ReadonlyMap<string, readonly Exchange[]>;
+
+  constructor(exchanges: readonly Exchange[]) {
+    const creating = exchanges.filter(
+      ({ recorded, fields }) =>
+        recorded.method === 'POST' && fields.keys().some((name) => KEY_FIELD.test(name)),
+    );
+    this.routes = Map.groupBy(creating, (each) => stemOf(collectionOf(each)));
+  }
+
+  /** The name under which a workload keeps the response of a request, if that creates a row. */
+  nameOf(exchange: Exchange): string | undefined {
+    const [first] = this.routes.get(stemOf(collectionOf(exchange))) ?? [];
+    return first === undefined || exchange.recorded.method !== 'POST' ? undefined : nameFor(first);
+  }
+
+  /**
+   * Returns the placeholder for a value that names such a row, or else undefined. `context` is the segment before the
+   * value, or the name of its field. The tests may also have inserted the row themselves.
+   */
+  placeholderFor(value: string, context: string): string | undefined {
+    const route = this.routes.get(stemOf(context)) ?? [];
+    const keys = route.flatMap(({ fields }) => [...fields].filter(([name]) => KEY_FIELD.test(name)));
+    const key = keys.find(([, each]) => each === value) ?? keys.find(([, each]) => isId(value) && isId(each));
+    return key === undefined ? undefined : `{${nameFor(route[0] as Exchange)}.${key[0]}}`;
+  }
+}
+
+function collectionOf({ recorded }: Exchange): string {
+  return (
+    recorded.path
+      .replace(/\/?(?:\?.*)?$/s, '')
+      .split('/')
+      .at(-1) ?? ''
+  );
+}
+
+function nameFor(exchange: Exchange): string {
+  return collectionOf(exchange)
+    .replace(/\W/g, '_')
+    .replace(/^(?!\D)/, '_');
+}
