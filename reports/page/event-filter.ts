@@ -1,3 +1,4 @@
+import { readDuration } from '../../sim/primitives/clock/duration.ts';
 import type { DecodedRun } from './decoded-run.ts';
 import { EVENT_KINDS } from './page-data.ts';
 
@@ -6,7 +7,7 @@ export interface EventFilter {
   readonly node: string;
   readonly kind: string;
   readonly message: string;
-  /** The first and last time, in seconds. */
+  /** The first and last time, as {@link microsIn} reads them. */
   readonly from: string;
   readonly to: string;
   readonly words: string;
@@ -33,7 +34,7 @@ const WORD_CHARACTER = /[\p{L}\d]/u;
 
 /** Returns the numbers of the events that meet a filter, ascending. It runs at each key press, on up to millions of events. */
 export function filteredEvents(run: DecodedRun, filter: EventFilter): Int32Array {
-  const [from, to] = [microsIn(filter.from.trim() || '0'), microsIn(filter.to.trim() || 'Infinity')];
+  const [from, to] = [microsIn(filter.from) ?? 0, microsIn(filter.to) ?? Infinity];
   const { times, eventCount } = run;
   const found = new Int32Array(eventCount);
   let count = 0;
@@ -59,10 +60,10 @@ function narrow(events: Int32Array, column: ArrayLike<number>, value: number): I
   return events.subarray(0, count);
 }
 
-/** Reads seconds, or minutes and seconds as the page prints them, such as `1:02.5`. */
-export function microsIn(text: string): number {
-  const seconds = text.split(':').reduce((sum, part) => 60 * sum + Number.parseFloat(part), 0);
-  return Math.round(seconds * 1e6);
+/** Reads seconds, a time as the page prints it, such as `1:02.5`, or a duration, such as `1m30s`. Returns null for any other text. */
+export function microsIn(text: string): number | null {
+  if (!/^(?:\d+:)*(?:\d+\.?\d*|\.\d+)$/.test(text.trim())) return readDuration(text);
+  return Math.round(text.split(':').reduce((sum, part) => 60 * sum + Number(part), 0) * 1e6);
 }
 
 /**

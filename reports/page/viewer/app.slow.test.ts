@@ -300,6 +300,13 @@ describe('the list of events', () => {
     expect(page.location.hash).toBe('#event=1&node=bob&kind=timer&from=0%3A00.5&words=BOB++yes');
   });
 
+  it('says that a time which it cannot read is ignored', async () => {
+    const page = await openRun(PASSED, ELECTION, '#event=1');
+    const all = await enter(page, 'From time', '');
+    expect(await enter(page, 'From time', 'abc')).toEqual(all);
+    expect(page.texts('.filters .problem')).toEqual([expect.stringContaining('"abc" is ignored')]);
+  });
+
   it('cycles through the listed events, while the shortcuts are off until Escape', async () => {
     const page = await openRun(PASSED, ELECTION, '#event=8');
     await page.press('/');

@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
+import { microsIn } from '../event-filter.ts';
 import type { EventFilter } from '../event-filter.ts';
 import { EVENT_KINDS } from '../page-data.ts';
 
@@ -48,6 +49,7 @@ export function EventFilters({ run, filter, setFilter, go }: Filters): JSX.Eleme
       }}
     />
   );
+  const unreadable = [filter.from, filter.to].find((time) => time.trim() !== '' && microsIn(time) === null);
   return (
     <div class="filters" role="search">
       {text('words', 'Search events', 'Search events')}
@@ -60,6 +62,12 @@ export function EventFilters({ run, filter, setFilter, go }: Filters): JSX.Eleme
       {run.messageKinds.length > 0 && choice('message', 'Message', run.messageKinds.toSorted())}
       {text('from', 'From time', 'from m:ss')}
       {text('to', 'To time', 'to m:ss')}
+      {unreadable !== undefined && (
+        <span
+          class="problem"
+          role="status"
+        >{`"${unreadable}" is ignored. Write a time as 1:30, 90 or 1m30s.`}</span>
+      )}
     </div>
   );
 }

@@ -22,7 +22,7 @@ export function LinkedText({ text, ...linking }: Linking & { readonly text: stri
       at % 2 === 0 ? (
         <WithCode key={at} text={part} />
       ) : (
-        <TimeLink key={at} at={microsIn(part)} text={part} {...linking} />
+        <TimeLink key={at} at={microsIn(part) ?? 0} text={part} {...linking} />
       ),
     );
   return <>{parts}</>;
