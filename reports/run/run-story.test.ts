@@ -81,6 +81,12 @@ describe('the story of a run', () => {
     expect(lines).toEqual(['ann,bob: warned', 'eve: warned']);
   });
 
+  it('gives each entry whose time matters its own line', () => {
+    const entry = { text: 'warned', isTimed: true };
+    const { lines } = storyOf([1, noted('ann', entry)], [2, noted('bob', entry)]);
+    expect(lines).toEqual(['ann: warned', 'bob: warned']);
+  });
+
   it('does not tell a restart before its crash', () => {
     const start = (node: string) => ({ e: 'start', node, disk: 'durable' });
     const crash = { e: 'fault', fault: { kind: 'crash', node: 'bob' } };

@@ -155,7 +155,7 @@ export class Storyteller {
     // A shared line must not come before the fault that has led to it.
     const isRecent =
       same !== undefined && t - same.at <= SAME_TIME && same.event >= (this.lastHit.get(node) ?? 0);
-    if (isRecent && !same.nodes.includes(node)) {
+    if (isRecent && entry.isTimed !== true && !same.nodes.includes(node)) {
       same.nodes.push(node);
       return;
     }

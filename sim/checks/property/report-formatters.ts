@@ -111,6 +111,8 @@ export interface StoryEntry {
   readonly once?: string;
   /** The entry's mark on the HTML timeline. Omit it for a note that has one from {@link ReportFormatters.mark}. */
   readonly mark?: 'warning' | 'offline' | 'online' | 'join' | 'failed-join';
+  /** Whether the entry's exact time matters, so that it shares no line. Default: false. */
+  readonly isTimed?: boolean;
   /** Whether a long story omits the entry. Default: false. */
   readonly isDetail?: boolean;
 }

@@ -33,6 +33,7 @@ function leadershipEntry(note: ControllerNote, names: NodeNames): StoryEntry | u
   if (note.kind !== 'leaderless') return undefined;
   return {
     text: `logged ${note.level.toUpperCase()}: no leader for ${durationOfMicros(note.timeSinceLeader)}`,
+    isTimed: true,
   };
 }
 
