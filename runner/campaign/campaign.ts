@@ -26,6 +26,9 @@ import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
+import { isToBeShrunk } from '../shrink/shrink-failure.ts';
+import { ShortestFailures } from '../shrink/shrink-kinds.ts';
+import { withFailureFiles } from './queue/local-failure-files.ts';
 import { writeCampaignPage } from './campaign-page-file.ts';
 import { CampaignRecord } from './record/campaign-record.ts';
 import type { CampaignProgressFile } from './record/campaign-progress.ts';
@@ -192,6 +195,13 @@ async function executeCampaign(
     summary = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
     if (cut ? tally.runs > 0 : tally.failures > 0) record.write(tally, elapsed(), extraFields());
     listener.counted?.({ summary, rerun });
+    if (request.page === true && isToBeShrunk(request, scenario)) {
+      // The page describes these failures and links to them, even if they have come too late to get files.
+      const described = new ShortestFailures(summary.failures).all.filter(
+        ({ files }) => files.trace === undefined,
+      );
+      summary = await withFailureFiles(summary, setup, host, backend, interrupt, new Set(described));
+    }
     summary = await source.explainFailures(summary);
     const inputFiles = inputsOfRun(request);
     if (request.page === true) {

@@ -179,6 +179,14 @@ describe('a campaign', () => {
     );
   });
 
+  it('with --report, has the original of a shrunk failure, however many have come before it', async () => {
+    bench.outcome = (seed) => ({ ...resultOf(seed, true), events: 100 - Number(seed) });
+    await run('--seeds', '1..8', '--report', '--json');
+    const { failures } = campaignDocumentSchema.parse(document());
+    expect(failures.filter(({ shrunk }) => shrunk !== undefined).map(({ seed }) => seed)).toEqual([8]);
+    expect(readdirSync(join(sandbox.directory, 'reports/out/chaos-8'))).toContain('trace.jsonl');
+  });
+
   it('shrinks at most ten kinds of failure', async () => {
     bench.outcome = (seed) => {
       const result = resultOf(seed, true);

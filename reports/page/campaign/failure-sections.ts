@@ -6,6 +6,7 @@ import type { CampaignFailure } from '../../campaign/failure-list.ts';
 import { crossOf } from '../../checklist/checklist.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
+import type { ShrunkReport } from '../../run/shrunk-report.ts';
 import { shrunkLine } from '../../terminal/shrunk-tables.ts';
 import { acceptEntry } from '../../text/accepted-texts.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
@@ -45,9 +46,7 @@ export function failureCards(
       `<p>${escapeHtml(`Seed ${seed}: ${message}`)}</p>`,
       `<p>${escapeHtml(`Expected: ${expected}${seen === message ? '' : `. Actual: ${seen}`}`)}</p>`,
       `<p class="soft">${escapeHtml(summary.sentences.get(property) ?? '')}</p>`,
-      ...(shrunk === undefined
-        ? []
-        : [`<p class="soft">${escapeHtml(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
+      ...(shrunk === undefined ? [] : [`<p class="soft">${shrunkLink(seed, shrunk, linkTo)}</p>`]),
       `<div class="links">${[...links, ...more].join(' ')}</div>`,
       `<code>${escapeHtml(runCommand(first.seed, rerun))}</code>`,
       ...(summary.accepted === null ? [] : [`<p><code>${escapeHtml(acceptEntry(signature))}</code></p>`]),
@@ -65,11 +64,11 @@ export function seedGrid({ seeds, failures, failed, accepted }: CampaignSummary,
     const seed = seeds.from + i;
     const failure = bySeed.get(seed);
     if (failure === undefined) return `<i title="${seed}"></i>`;
-    const page = pageOf(failure);
+    const page = urlOf(failure, linkTo);
     const title = escapeHtml(`${seed}: ${failure.violation.property}`);
     return page === undefined
       ? `<i class="violated" title="${title}"></i>`
-      : `<a class="violated" title="${title}" href="${escapeHtml(linkTo(page))}"></a>`;
+      : `<a class="violated" title="${title}" href="${escapeHtml(page)}"></a>`;
   });
   const legend = [
     `<span>${shown === seeds.done ? 'One cell per seed' : `One cell for each of the first ${count(shown)} seeds`}:</span>`,
@@ -81,13 +80,19 @@ export function seedGrid({ seeds, failures, failed, accepted }: CampaignSummary,
 
 /** A seed leads to its run's page, or else to the command that writes that. */
 function seedLink(failure: CampaignFailure, rerun: Rerun, linkTo: LinkTo): string {
-  const page = pageOf(failure);
+  const page = urlOf(failure, linkTo);
   const seed = escapeHtml(`seed ${failure.seed}`);
   return page === undefined
     ? `<details><summary>${seed}</summary><code>${escapeHtml(runCommand(failure.seed, rerun))}</code></details>`
-    : `<a href="${escapeHtml(linkTo(page))}">${seed}</a>`;
+    : `<a href="${escapeHtml(page)}">${seed}</a>`;
 }
 
-function pageOf({ shrunk, files }: CampaignFailure): string | undefined {
-  return shrunk?.page ?? files.page;
+/** Returns the URL of a seed's own run. Its page opens with the shrunk run, if it has one. */
+function urlOf({ shrunk, files: { page } }: CampaignFailure, linkTo: LinkTo): string | undefined {
+  return page === undefined ? undefined : `${linkTo(page)}${shrunk === undefined ? '' : '#run=found'}`;
+}
+
+function shrunkLink(seed: CampaignFailure['seed'], shrunk: ShrunkReport, linkTo: LinkTo): string {
+  const text = escapeHtml(`seed ${seed}, ${shrunkLine(shrunk)}`);
+  return shrunk.page === undefined ? text : `<a href="${escapeHtml(linkTo(shrunk.page))}">${text}</a>`;
 }

@@ -21,7 +21,9 @@ it('lays out the chart, the failures and the tables of a campaign', async () => 
   );
   const summary = tally.summary(1_000);
   const failures = summary.failures.map((failure) =>
-    failure.seed === 7 ? { ...failure, shrunk: { ...sampleShrunk, page: 'shrunk.html' } } : failure,
+    failure.seed === 7
+      ? { ...failure, files: { page: 'run.html' }, shrunk: { ...sampleShrunk, page: 'run.html' } }
+      : failure,
   );
   const page = campaignPage(
     { ...summary, failures },

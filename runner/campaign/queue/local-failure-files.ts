@@ -9,8 +9,8 @@ import { singleThreadPool } from '../workers/single-thread-pool.ts';
 import type { CampaignSetup, WorkerPool } from '../workers/worker-pool.ts';
 
 /**
- * Writes the traces and reports of a queued campaign's failures on this machine, because remote workers only
- * report them. Returns the summary with their paths. After Ctrl-C, the remaining failures get no files.
+ * Writes the traces and reports of the `wanted` failures on this machine, which by default are those that remote workers
+ * have only reported. Returns the summary with their paths. After Ctrl-C, the remaining failures get no files.
  *
  * @throws {CommandError} of kind `nondeterminism` if a failure has a different result on this machine
  */
@@ -18,10 +18,10 @@ export async function withFailureFiles(
   summary: CampaignSummary,
   setup: CampaignSetup,
   host: Host,
-  backend: SimulationBackend,
+  backend: Pick<SimulationBackend, 'open'>,
   interrupt: Interrupt,
+  wanted = failuresNeedingFiles(summary.failures),
 ): Promise<CampaignSummary> {
-  const wanted = failuresNeedingFiles(summary.failures);
   if (wanted.size === 0) return summary;
   const pool = singleThreadPool(setup, host, backend, interrupt);
   const failures: CampaignFailure[] = [];
