@@ -1,6 +1,7 @@
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
+import { unescape } from 'node:querystring';
 import { pathToFileURL } from 'node:url';
 import { functionOf } from '../host/stack-locations.ts';
 import type { StackLocation } from '../host/stack-locations.ts';
@@ -58,7 +59,8 @@ export class ModuleSourceMap {
     const { file, path } = this.module;
     const found = this.map.findEntry(line - 1, column - 1);
     if (!('originalSource' in found)) return { position: { file: path }, path: file };
-    const source = resolve(dirname(file), found.originalSource);
+    // The sources of a map are relative URLs.
+    const source = resolve(dirname(file), unescape(found.originalSource));
     const position = { line: found.originalLine + 1, column: found.originalColumn + 1 };
     return { position: { file: source === file ? path : source, ...position }, path: source };
   }

@@ -111,6 +111,13 @@ it.each([[ONE_RUN], [CAMPAIGN]])(
   },
 );
 
+it('names a source file with a space and a letter outside ASCII by its path', async () => {
+  writeFileSync(join(sandbox.directory, 'grüße 1.ts'), 'export const greet = () => Math.random();');
+  working('greet();', "import { greet } from './grüße 1.ts';");
+  expect(await run('--system', 'my.ts', ...ONE_RUN)).toBe(3);
+  expect(sandbox.stderr).toMatch(/^error: \S*grüße 1\.ts:1:/);
+});
+
 it('a campaign detects data that a property keeps between runs', async () => {
   const remembers = `
 const seen = new Set();

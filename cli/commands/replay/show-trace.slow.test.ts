@@ -53,6 +53,14 @@ describe('a trace as text', () => {
     expect(times()).toEqual(whole.filter((time) => time >= 2 && time <= 4.5));
   });
 
+  it('comes with a warning only if an event was deleted', async () => {
+    await run('show', TRACE, '--text');
+    expect(sandbox.stderr).toBe('');
+    writeFileSync(at(TRACE), readFileSync(at(TRACE), 'utf8').split('\n').toSpliced(5, 1).join('\n'));
+    await run('show', TRACE, '--text');
+    expect(sandbox.stderr).toContain(`${TRACE} was edited`);
+  });
+
   it('has no goroutines without a Go program, and says so', async () => {
     expect(await run('show', TRACE, '--goroutines', '0:02')).toBe(2);
     expect(sandbox.stderr).toContain('--goroutines needs a Go program, and none runs at 0:02');

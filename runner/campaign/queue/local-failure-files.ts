@@ -50,7 +50,7 @@ async function withFiles(
   if (run === undefined || violation === null || eventsHere !== events)
     throw new CommandError(
       'nondeterminism',
-      `seed ${seed} of ${scenario} gave different results on two machines: violated after ${events} events on a worker, and ${violation === null ? 'passed' : 'violated'} after ${eventsHere} here`,
+      `seed ${seed} of ${scenario} gave different results: violated after ${events} events on a worker, and ${violation === null ? 'passed' : 'violated'} after ${eventsHere} here`,
     );
   try {
     const { chain, ...files } = await pool.files(run, isBrief);
