@@ -47,7 +47,9 @@ export async function showTrace(
     const { trace } = opened;
     const [count, stated] = [trace.events.count, trace.footer.events];
     if (count !== stated)
-      host.progress.warning(`${request.file} was edited: it has ${count} events, but its footer states ${stated}`);
+      host.progress.warning(
+        `${request.file} was edited: it has ${count} events, but its footer states ${stated}`,
+      );
     if (request.text && request.format === undefined) {
       const format = request.isStory === true ? storyLines : windowLines;
       const lines = format(eventsOf(trace), request, opened.prepared.vocabulary, show.paint);
