@@ -197,3 +197,9 @@ it('leaves no secret in any text, and does not change a masked text again', asyn
   });
   await fc.assert(property, { seed: 1, numRuns: 3000 });
 });
+
+it('leaves an id that begins with the last word of a secret, but not a piece of that secret', () => {
+  const words = new Masker([{ name: 'PHRASE', value: 'Xq7-first-second' }]);
+  expect(words.mask('second-cluster-stops', 'edges')).toBe('second-cluster-stops');
+  expect(words.mask('first-second', 'edges')).toBe('((secret:PHRASE:4-16))');
+});
