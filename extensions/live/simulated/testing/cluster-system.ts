@@ -135,11 +135,13 @@ export function clusterSystem(role: Role): DefinedSystem {
   });
   // The option `generate` cannot choose the length of a run, so it is taken from the plan here.
   const generate = system.generate.bind(system);
-  system.generate = (...given) => {
-    const input = generate(...given);
+  system.generate = (seed, duration, stated, isForFile) => {
+    const input = generate(seed, duration, stated, isForFile);
     const last = input.plan.faults.at(-1);
     if (last === undefined) return input;
-    const chaos = last.at + (('for' in last.fault ? last.fault.for : null) ?? 1);
+    const end = last.at + (('for' in last.fault ? last.fault.for : null) ?? 1);
+    // With --set, every seed gets the duration of the input for a file, and a shorter one would leave no room for a theme.
+    const chaos = isForFile === true ? input.span.chaos : end;
     return { ...input, span: { ...input.span, chaos, recovery: MIN_RECOVERY } };
   };
   return system;
