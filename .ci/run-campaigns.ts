@@ -25,7 +25,7 @@ async function outcomeOf(
 ): Promise<{ code: number; summary: string; seeds: string }> {
   const [scenario = '', range = '', limit] = campaign.split(':');
   const [first = 0, last = 0] = range.split('..').map(Number);
-  const seeds = `${first}..${first + factor * (last - first + 1) - 1}`;
+  const seeds = `${first}..${limit === undefined ? first + factor * (last - first + 1) - 1 : ''}`;
   const time = limit === undefined ? [] : ['--for', `${factor * Number(limit)}s`];
   let summary = '';
   const stdout = { isTerminal: false, stream: null, write: (text: string) => void (summary += text) };

@@ -22,6 +22,11 @@ describe("the environment's overrides for gates", () => {
     expect(readOverrides({ LOCKSTEP_GATE_SEED: 'random' }, four).seed).toBe('4');
   });
 
+  it('keep their random seed, so that a retry of a gate that has failed fails again', () => {
+    const environment = { LOCKSTEP_GATE_SEED: 'random' };
+    expect(readOverrides(environment).seed).toBe(readOverrides(environment).seed);
+  });
+
   it.each(['0', '-1', '1.5', 'many', '1e3', '9999999999'])('reject %s as a number of runs', (runs) => {
     expect(() => readOverrides({ LOCKSTEP_GATE_RUNS: runs }, four)).toThrow(
       `LOCKSTEP_GATE_RUNS must be a whole number of at least 1, found '${runs}'`,

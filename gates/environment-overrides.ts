@@ -17,10 +17,13 @@ export interface EnvironmentOverrides {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+/** It is drawn once, so that a test runner's retry of a gate repeats the runs that have failed. */
+const RANDOM_SEED = Math.floor(Math.random() * 2 ** 31);
+
 /** Reads the overrides from the environment. An empty variable counts as unset. */
 export function readOverrides(
   environment: Environment,
-  chance = (): number => Math.floor(Math.random() * 2 ** 31),
+  chance = (): number => RANDOM_SEED,
 ): EnvironmentOverrides {
   const text = (name: string): string | null => {
     const value = (environment[name] ?? '').trim();

@@ -82,17 +82,6 @@ const INCOMPLETE: Record<string, Case> = {
     wrong: '...service, properties: [fine, noLeaks()]',
     says: 'no-leaks, because it has found nothing to inspect',
   },
-  'a forbidden request that succeeds': {
-    wrong: '...service, requests: { ann: [{ ...get, expectedStatus: 403 }] }',
-    files: { 'app.mjs': server('if (count % 2 === 0) status = 403') },
-    says: '(expecting 403), because it got 200',
-  },
-  'last responses that isServed rejects': {
-    wrong: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status === 200`,
-    right: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status < 500`,
-    files: { 'app.mjs': forgetful(409) },
-    says: 'not served according to isServed',
-  },
   'a duration in milliseconds': {
     wrong: '...service, duration: 60_000',
     right: '...service',
@@ -107,6 +96,22 @@ const INCOMPLETE: Record<string, Case> = {
     says: 'the migration m, because',
   },
 };
+
+const FAILURES: Record<string, Case> = {
+  'a forbidden request that succeeds': {
+    wrong: '...service, requests: { ann: [{ ...get, expectedStatus: 403 }] }',
+    files: { 'app.mjs': server('if (count % 2 === 0) status = 403') },
+    says: '(expecting 403), because it got 200',
+  },
+  'last responses that isServed rejects': {
+    wrong: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status === 200`,
+    right: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status < 500`,
+    files: { 'app.mjs': forgetful(409) },
+    says: 'not served according to isServed',
+  },
+};
+
+describe('a campaign fails', () => testCases(FAILURES, 'violated', 'observed'));
 
 describe('a campaign is incomplete', () => testCases(INCOMPLETE, 'incomplete', 'undecided'));
 

@@ -1,6 +1,8 @@
 import { createRequire } from 'node:module';
-import { describe } from 'vitest';
-import { KILL, forgetful, server, testCases } from './testing/small-campaigns.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Sandbox } from '../cli/testing/sandbox.ts';
+import { createBackend } from '../runner/create-backend.ts';
+import { KILL, accepting, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
 import type { Case } from './testing/small-campaigns.ts';
 
 /* Each system would pass although its runs have shown nothing. Its correct neighbour passes. */
@@ -23,7 +25,7 @@ const REFUSALS: Record<string, Case> = {
         wrong: killedAt('3'),
         files: { 'app.mjs': forgetful(status) },
         rightFiles: { 'app.mjs': server(SOLD.replace('409', String(status))) },
-        says: `the status ${status} of GET http://app/ first came after a fault`,
+        says: `the status ${status} of GET http://app/, which first came after a fault`,
       },
     ]),
   ),
@@ -33,7 +35,7 @@ const REFUSALS: Record<string, Case> = {
     rightFiles: {
       'app.mjs': server('if (isRestarted && count < 9) return response.end(\'{"ok":false}\')', IS_RESTARTED),
     },
-    says: 'the failure in the body of GET http://app/ first came after a fault',
+    says: 'the failure in the body of GET http://app/, which first came after a fault',
   },
   'a refusal that begins with a fault, unless it is declared': {
     wrong: killedAt('3'),
@@ -123,12 +125,6 @@ const OMISSIONS: Record<string, Case> = {
     rightFiles: { 'app.mjs': leased(12) },
     says: 'because it came only after all clocks were moved ahead by',
   },
-  'a server error from faulty code soon after a fault, unlike one that the fault explains': {
-    wrong: `...service, ${KILL}, duration: '10s'`,
-    files: { 'app.mjs': failingAfterRestart('null.total') },
-    rightFiles: { 'app.mjs': failingAfterRestart("throw new Error('not connected yet')") },
-    says: 'because faulty code has logged this',
-  },
   'a start that fails for no known reason, unless that is declared': {
     wrong: '...service',
     right: "...serviceOf(program('./app.mjs', { tolerate: ['exit code 1'] }))",
@@ -168,5 +164,107 @@ const OMISSIONS: Record<string, Case> = {
   ),
 };
 
+/** The service is killed after the first of three requests, and the run is not prolonged. */
+const LISTED = `duration: 30s
+requests: [${[2, 15, 25].map((at) => `{ at: ${at}s, node: ann, body: { url: 'http://app/' } }`).join()}]
+faults: [{ at: 5s, crash: app, signal: SIGKILL, for: 1s }]`;
+
+const FAILURES: Record<string, Case> = {
+  ...REFUSALS,
+  'a denial that begins with a fault, unlike that of a quota that runs out': {
+    wrong: killedAt('3'),
+    files: { 'app.mjs': forgetful(401) },
+    rightFiles: { 'app.mjs': server(SOLD.replace('409', '401')) },
+    says: 'but never came when that run was repeated without faults',
+  },
+  'listed requests that fail for good, unlike those that wait for a lease': {
+    wrong: '...service, properties: [answersInTheEnd()]',
+    scenario: [LISTED, LISTED],
+    files: { 'app.mjs': forgetful(503) },
+    rightFiles: { 'app.mjs': leased(2) },
+    says: 'the outage of GET http://app/',
+  },
+  'a server error from faulty code soon after a fault, unlike one that the fault explains': {
+    wrong: `...service, ${KILL}, duration: '10s'`,
+    files: { 'app.mjs': failingAfterRestart('null.total') },
+    rightFiles: { 'app.mjs': failingAfterRestart("throw new Error('not connected yet')") },
+    says: 'because faulty code has logged this',
+  },
+};
+
+describe('a campaign fails', () => testCases(FAILURES, 'violated', 'observed'));
+
 describe('a campaign is incomplete', () =>
-  testCases({ ...REFUSALS, ...INVARIANTS, ...OMISSIONS }, 'incomplete', 'undecided'));
+  testCases({ ...INVARIANTS, ...OMISSIONS }, 'incomplete', 'undecided'));
+
+function campaignOf(parts: string, app: string, scenario?: string, ...more: string[]) {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  return campaignIn(sandbox, parts, { files: { 'app.mjs': app } }, scenario, ...more);
+}
+
+it('the entry for one lasting refusal does not accept another status', async () => {
+  const { acceptable } = await campaignOf(killedAt('3'), forgetful(401));
+  expect(await campaignOf(`${killedAt('3')}, ${accepting(acceptable)}`, forgetful(403))).toMatchObject({
+    outcome: 'violated',
+    acceptable: ['observed the status 403 of GET http://app/'],
+  });
+});
+
+it('the entry for one undecided check does not accept another of the same property', async () => {
+  const parts =
+    "...service, requests: { ann: [get, { url: 'http://app/version' }, { url: 'http://app/tag' }] }";
+  const app = server(
+    "try { if (request.url !== '/') execSync('git describe'); } catch { status = count < 12 ? 500 : 200; }",
+    "import { execSync } from 'node:child_process';",
+  );
+  const first = await campaignOf(parts, app);
+  const second = await campaignOf(`${parts}, ${accepting(first.acceptable)}`, app);
+
+  expect(
+    [first, second].map(({ undecided }) => /find the command git during (.*)/.exec(undecided)?.[1]).sort(),
+  ).toEqual(['GET http://app/tag', 'GET http://app/version']);
+});
+
+it('connections that a pool opens while its others await responses are no leak', async () => {
+  const requests = [1, 2.2, 3.4, 4.6, 5.8].map(
+    (at) => `{ at: ${at}s, node: ann, body: { url: 'http://app/', timeout: 10s } }`,
+  );
+  const app = `import { createServer } from 'node:http';
+    createServer({ keepAliveTimeout: 72_000 }, (_, response) => setTimeout(() => response.end(), 6000)).listen(80);`;
+  const { undecided } = await campaignOf(
+    '...service',
+    app,
+    `duration: 50s\nrecovery: 0s\nrequests: [${requests.join()}]`,
+  );
+  expect(undecided).toBe('');
+});
+
+it('a campaign is incomplete if its time ends before its last seed, but not if it has none', async () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  await campaignIn(sandbox, '...machines', {});
+  const exitCodeOf = (seeds: string) =>
+    sandbox.run(
+      createBackend(sandbox.host()),
+      '--system',
+      './system.ts',
+      '--seeds',
+      seeds,
+      '--for',
+      '200ms',
+      '--jobs',
+      '1',
+      '--require-complete',
+    );
+  expect(await exitCodeOf('5..1000000')).toBe(4);
+  expect(await exitCodeOf('5..')).toBe(0);
+});
+
+it('a blackhole that silences nothing is not counted', async () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  await campaignIn(sandbox, '...service', {}, 'duration: 5s\nfaults: [{ at: 1s, blackhole: app }]');
+  await sandbox.run(createBackend(sandbox.host()), '--scenario', './own.yaml', '--seed', '1');
+  expect(sandbox.stdout).toMatch(/injected .* no faults/);
+});

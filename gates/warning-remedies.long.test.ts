@@ -212,19 +212,6 @@ const DOUBTS: Record<string, Case> = {
       "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => response.body?.token !== 'bad'))]",
     says: 'but it converts that to [object Object]',
   },
-  'a status 404 that follows a fault for good': {
-    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
-    right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
-    files: { 'app.mjs': forgetful(404) },
-    rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
-    says: 'the status 404 of GET http://app/ first came after a fault',
-  },
-  'a status 404 that follows a fault for good, but not for a key that has never existed': {
-    wrong: reading('key1'),
-    right: reading('key2'),
-    files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
-    says: 'the status 404 of GET http://app/{key} first came after a fault',
-  },
   'a latency that errors meet': {
     wrong: "...service, objectives: { p99: '1s' }, defaultProperties: false",
     right: "...service, objectives: { p99: '1s', served: '1 %' }, defaultProperties: false",
@@ -346,12 +333,6 @@ const DOUBTS: Record<string, Case> = {
     seeds: 12,
     says: "the effect of the fault 'dns', because it never met",
   },
-  'a call with a programming error': {
-    wrong: "...service, nodes: { app: program('./app.mjs') }, requests: { app: [{ call: 'next' }] }",
-    files: { 'app.mjs': 'let n = 0; export const next = () => (++n === 2 ? null.total : n);' },
-    rightFiles: { 'app.mjs': 'let n = 0; export const next = () => ++n;' },
-    says: 'because without any fault, next() fails',
-  },
   'an invariant over a table without rows': {
     wrong: SHOP,
     files: {
@@ -372,10 +353,36 @@ const DOUBTS: Record<string, Case> = {
   },
 };
 
+const FAILURES: Record<string, Case> = {
+  'a status 404 that follows a fault for good': {
+    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
+    right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
+    files: { 'app.mjs': forgetful(404) },
+    rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
+    says: 'the status 404 of GET http://app/, which first came after a fault',
+  },
+  'a status 404 that follows a fault for good, but not for a key that has never existed': {
+    wrong: reading('key1'),
+    right: reading('key2'),
+    files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
+    says: 'the status 404 of GET http://app/{key}, which first came after a fault',
+  },
+  'a call with a programming error': {
+    wrong: "...service, nodes: { app: program('./app.mjs') }, requests: { app: [{ call: 'next' }] }",
+    files: { 'app.mjs': 'let n = 0; export const next = () => (++n === 2 ? null.total : n);' },
+    rightFiles: { 'app.mjs': 'let n = 0; export const next = () => ++n;' },
+    says: 'and without any fault, next() fails',
+  },
+};
+
+describe('a campaign fails', () => testCases(FAILURES, 'violated', 'observed'));
+
 describe('a campaign is incomplete', () => testCases(DOUBTS, 'incomplete', 'undecided'));
 
 describe('a campaign passes with a warning', () => testCases(WARNINGS, 'passed', 'warnings'));
 
 it('each of these cases has a remedy that is tried', () => {
-  expect(Object.entries({ ...WARNINGS, ...DOUBTS }).filter(([, each]) => !hasRemedy(each))).toEqual([]);
+  expect(
+    Object.entries({ ...WARNINGS, ...DOUBTS, ...FAILURES }).filter(([, each]) => !hasRemedy(each)),
+  ).toEqual([]);
 });

@@ -29,7 +29,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--seed [SEED]',
         "one run, from an integer or any string (default: the scenario's, or random)",
       ),
-      new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
+      new Option(
+        '--seeds <A..B>',
+        'a campaign: one run per seed of the range, inclusive; with --for, B is optional',
+      ),
       new Option(
         '--system <FILE>',
         'your own system: a module such as ./lock.ts (see docs/your-code/systems.md)',

@@ -69,8 +69,11 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     const message = `--trace is for one run, not for ${campaign}: a campaign writes the traces of its failures`;
     throw new CommandError('usage', message);
   }
-  const seeds = raw.seeds ?? (raw.for === undefined ? DEFAULT_SEEDS : undefined);
-  const range = seeds === undefined ? { from: 1, to: null } : seedRangeValue(seeds);
+  const seeds = raw.seeds ?? (raw.for === undefined ? DEFAULT_SEEDS : '1..');
+  // Only a time limit can end a range without a last seed.
+  const [, first] = (raw.for !== undefined && /^(\d+)\.\.$/.exec(seeds)) || [];
+  const range =
+    first === undefined ? seedRangeValue(seeds) : { ...seedRangeValue(`${first}..${first}`), to: null };
   const forMs = raw.for === undefined ? null : durationValue('--for', raw.for) / 1000;
   const shard =
     raw.shard === undefined || range.to === null ? null : shardValue(raw.shard, range.from, range.to);

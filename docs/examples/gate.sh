@@ -134,7 +134,7 @@ fresh_seeds() {
 night() {
   local day=${DAY:-$(date -u +%Y%m%d)} scenario
   for scenario in $scenarios; do
-    step "night-$scenario" --scenario "$scenario" --seeds "${day}000000..${day}999999" --for "$night_time"
+    step "night-$scenario" --scenario "$scenario" --seeds "${day}000000.." --for "$night_time"
   done
 }
 

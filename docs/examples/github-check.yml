@@ -10,7 +10,7 @@ jobs:
   check:
     runs-on: ubuntu-latest
     timeout-minutes: 45
-    services:
+    services: &services
       postgres:
         image: postgres:17
         env:
@@ -18,7 +18,7 @@ jobs:
           POSTGRES_DB: test
         ports: ['5432:5432']
         options: --health-cmd "pg_isready -h 127.0.0.1" --health-interval 2s --health-retries 30
-    env:
+    env: &env
       DATABASE_URL: postgres://postgres:postgres@localhost:5432/test
     steps:
       - uses: actions/checkout@v7
@@ -36,3 +36,19 @@ jobs:
         with:
           name: lockstep-check
           path: reports/out/check
+
+  # A check ignores whether the tests pass, so they also run by themselves, on a database of their own.
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    services: *services
+    env: *env
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm ci
+      - run: npm run migrate --if-present
+      - run: npm test

@@ -37,6 +37,8 @@ it.each([
   ['acept: []', "unknown key 'acept'"],
   ['accept: all', 'accept must be a list of strings'],
   ['accept:\n  - crash (Error: x)', 'put quotes around'],
+  ['accept: [{ failure: a }]', "say why 'a' is accepted"],
+  ['accept: [{ failure: a, reason: b, until: c }]', "no field 'until'"],
   ['prefix: api', 'prefix must be a path'],
   ['prefix: api/v2', 'prefix must be a path'],
   ['prefix: /api/', 'prefix must be a path'],
@@ -54,8 +56,10 @@ it.each([
 const read = (text: string) => readAcceptFile('check.yaml', temporaryProject({ 'check.yaml': text }));
 
 it('reads every setting', () => {
-  expect(read('{ accept: [a], ignore: [b], prefix: /api/v2.1, requireComplete: true }')).toEqual({
-    accept: ['a'],
+  expect(
+    read('{ accept: [a, { failure: c, reason: d }], ignore: [b], prefix: /api/v2.1, requireComplete: true }'),
+  ).toEqual({
+    accept: ['a', 'c'],
     ignore: ['b'],
     prefix: '/api/v2.1',
     requiresComplete: true,

@@ -12,7 +12,7 @@ const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
 /** The settings of `check.yaml`: which findings a team accepts, and which data it ignores. */
 export interface Accepted {
-  /** The causes that do not fail the check. The id of a finding stands for all causes that it may have. */
+  /** The causes and gaps that do not count against the check. The id of a finding stands for all causes that it may have. */
   readonly accept: readonly string[];
   /** Tables, and columns as `table.column`, that are not compared. */
   readonly ignore: readonly string[];
@@ -41,16 +41,35 @@ export function readAcceptFile(file: string, directory: string): Accepted {
     new CommandError('configuration', message, { position: { file } });
   const unknown = Object.keys(values).find((key) => !KEYS.some((known) => known === key));
   if (unknown !== undefined) throw fault(`unknown key '${unknown}'; available: ${KEYS.join(', ')}`);
-  const listOf = (key: (typeof KEYS)[number]): readonly string[] => {
-    const list = values[key] ?? [];
+  /** An entry is `{ failure, reason }` as in a system, or only its `failure`. */
+  const failureOf = (entry: unknown): unknown => {
+    const { failure, reason, ...others } = Object(entry) as Readonly<Record<string, unknown>>;
+    if (typeof failure !== 'string') return entry;
+    const [field] = Object.keys(others);
+    if (field !== undefined)
+      throw fault(`an entry of accept has no field '${field}'; available: failure, reason`);
+    if (typeof reason !== 'string' || reason.trim() === '')
+      throw fault(`an entry of accept needs a reason: say why '${failure}' is accepted`);
+    return failure;
+  };
+  const listOf = (key: (typeof KEYS)[number], textOf = (item: unknown) => item): readonly string[] => {
+    const given = values[key] ?? [];
+    const list = Array.isArray(given) ? given.map(textOf) : given;
     if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list.map(unmaskText);
-    throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
+    throw fault(
+      `${key} must be a list of strings${key === 'accept' ? ' or of { failure, reason }' : ''}; put quotes around one that contains ': '`,
+    );
   };
   const { prefix = null, requireComplete = false } = values;
   if (typeof requireComplete !== 'boolean') throw fault('requireComplete must be true or false');
   if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix)))
     throw fault('prefix must be a path such as /api/v2');
-  return { accept: listOf('accept'), ignore: listOf('ignore'), prefix, requiresComplete: requireComplete };
+  return {
+    accept: listOf('accept', failureOf),
+    ignore: listOf('ignore'),
+    prefix,
+    requiresComplete: requireComplete,
+  };
 }
 
 /** Adds entries to `accept`, and keeps the file's comments. */

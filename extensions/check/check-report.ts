@@ -7,6 +7,8 @@ import { plainTableName } from '../programs/api/calls.ts';
 import type { CheckShard } from './shard.ts';
 import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
 import type { Claim, Outcome, Verdict } from '../../reports/verdict/verdict.ts';
+import { gapId } from '../../sim/checks/property/claim-id.ts';
+import { normalizeMessage } from '../../sim/checks/property/signature.ts';
 import { defineExcuse } from '../../sim/index.ts';
 import type { ExcusedChecks } from '../../sim/index.ts';
 
@@ -41,8 +43,14 @@ export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 /** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
 export const LEFT_BY_STALL = 'a process stalled before the remaining experiments';
 
-/** With a route after it, this entry of the accept file allows the gaps that no test may be able to close. */
-export const UNCHECKED = 'unchecked ';
+/** Matches the reason given for a route whose tests try only its refusals. */
+const ONLY_REFUSED = /^none of its requests succeeded \(4\d\d\)$/;
+
+/** With the name of a failure after it, this entry of the accept file allows that it cannot be reproduced. */
+export const UNPROVEN = 'unproven ';
+
+/** The words between an entry and the name of the accept file, in a sentence that suggests that entry. */
+export const UNDER_ACCEPT = ' under accept in ';
 
 /** The name of the claim that a check leaves the user's own data alone. */
 export const ORIGINALS = 'the original databases';
@@ -108,8 +116,14 @@ export interface CheckReport {
   readonly uninterruptedRoutes?: readonly UncheckedRoute[];
   /** For a check in place: the routes that never had their experiments on the same copies. */
   readonly unracedPairs?: readonly UnracedPair[];
-  /** The routes for which the accept file allows these three kinds of gap, or the lack of a test. `*` stands for all. */
-  readonly waivedRoutes?: readonly string[];
+  /** The `failure` of each entry of the accept file. Default: none. */
+  readonly accept?: readonly string[];
+  /** Those of them that have matched a finding, or a gap that `omissions` would have had. */
+  readonly usedEntries?: readonly string[];
+  /** Those of them that have matched nothing, if the check has tried all that it could. */
+  readonly unusedEntries?: readonly string[];
+  /** The entries that `--accept` has added. */
+  readonly addedEntries?: readonly string[];
   /** The registered routes that may change data, and that no test calls. */
   readonly untestedRoutes?: readonly string[];
   /** In the simulation: the hosts that requests have called, and that no node stands for. */
@@ -164,16 +178,20 @@ export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly Unch
   return [...unchecked, ...partlyChecked];
 }
 
-/** The routes with no test, a possible limit, an uninterrupted call or an unraced partner, unless the accept file allows that. */
-export function routesWithOpenGaps(report: CheckReport): readonly string[] {
-  const { possibleLimits = [], uninterruptedRoutes = [], unracedPairs = [], waivedRoutes = [] } = report;
-  if (waivedRoutes.includes('*')) return [];
-  const gaps = [
-    ...(report.untestedRoutes ?? []).map((route) => [route]),
-    ...[...possibleLimits, ...uninterruptedRoutes].map(({ route }) => [route]),
-    ...unracedPairs.map(({ routes }) => routes),
-  ];
-  return [...new Set(gaps.filter((routes) => !routes.some((route) => waivedRoutes.includes(route))).flat())];
+/** Returns the entries that accept a gap which another test of one of these routes would close. The first is the narrowest. */
+function entriesOfRoutes(...routes: readonly string[]): readonly string[] {
+  return [...routes, '*'].map((route) => gapId(route));
+}
+
+/** Returns the entries that accept why a route was not checked. None accepts a lack of budget, which can hide anything. */
+export function entriesOfGap({ route, reason }: UncheckedRoute): readonly string[] {
+  if ([OUT_OF_TIME, OUT_OF_EXPERIMENTS, LEFT_BY_STALL].includes(reason)) return [];
+  return ONLY_REFUSED.test(reason) ? entriesOfRoutes(route) : [gapId(route, reason)];
+}
+
+/** The entries that name a crash only by its error, so that they would also accept the next bug with that error. */
+export function wideEntries({ covered }: Pick<CheckReport, 'covered'>): CheckReport['covered'] {
+  return covered.filter(({ entry }) => entry.startsWith('crash '));
 }
 
 /** The minor findings that only the user can judge. */
@@ -208,8 +226,8 @@ export function excusedFindings({
  * run, and every finding is proven.
  */
 export function checkVerdict(report: CheckReport): Verdict {
-  const { findings, unproven, checkedRoutes, probes, shard, cutShort } = report;
-  const claims = (kind: 'held' | 'violated' | 'undecided', ids: readonly string[]): Claim[] =>
+  const { findings, checkedRoutes, probes, shard, accept = [] } = report;
+  const claims = (kind: 'held' | 'violated', ids: readonly string[]): Claim[] =>
     ids.map((id) => ({ id, held: 0, violated: 0, undecided: 0, isRequired: false, [kind]: 1 }));
   const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
   return verdictOf({
@@ -220,22 +238,54 @@ export function checkVerdict(report: CheckReport): Verdict {
         findings.map(({ id }) => id),
       ),
       ...claims('violated', report.hasChangedOriginal === true ? [ORIGINALS] : []),
-      ...claims('undecided', [
-        ...gapsOf(report).map(({ route }) => route),
-        ...unproven,
-        ...(report.omissions ?? []),
-        ...doubtfulTables(report),
-        ...doubtfulFindings(report).map(({ id }) => id),
-        ...routesWithOpenGaps(report),
-        ...(report.missingHosts ?? []).map(({ host }) => host),
-        ...(cutShort === undefined ? [] : ['the remaining experiments']),
-        ...(report.mayHaveChangedOriginal === true ? [ORIGINALS] : []),
-      ]),
+      ...gapClaims(report),
     ],
+    accept,
     untested: checkedRoutes.length === 0 && !isEmptyShard ? ['no route was checked'] : [],
     isCutShort: report.isInterrupted,
     isSample: false,
   });
+}
+
+/** Returns the claims that leave a check incomplete, each with the entry that accepts it, or that would. */
+function gapClaims(report: CheckReport): readonly Claim[] {
+  const { accept = [], possibleLimits = [], uninterruptedRoutes = [], unracedPairs = [] } = report;
+  const gap = (id: string, entries: readonly string[] = []): Claim => {
+    const entry = entries.find((each) => accept.includes(each)) ?? entries[0];
+    return {
+      id,
+      held: 0,
+      violated: 0,
+      undecided: 1,
+      isRequired: false,
+      ...(entry !== undefined && { entry }),
+    };
+  };
+  return [
+    ...gapsOf(report).map((each) => gap(each.route, entriesOfGap(each))),
+    ...(report.untestedRoutes ?? []).map((route) => gap(route, entriesOfRoutes(route))),
+    ...[...possibleLimits, ...uninterruptedRoutes].map(({ route }) => gap(route, entriesOfRoutes(route))),
+    ...unracedPairs.map(({ routes }) => gap(routes.join(' against '), entriesOfRoutes(...routes))),
+    ...report.unproven.map((id) => gap(id, [UNPROVEN + id])),
+    // Some sentences name an entry of their own, and are left out if the accept file has it.
+    ...(report.omissions ?? []).map((text) =>
+      gap(text, text.includes(UNDER_ACCEPT) ? [] : [gapId(normalizeMessage(text))]),
+    ),
+    ...doubtfulTables(report).map((name) => gap(name, [gapId(`the lost rows of ${name}`)])),
+    ...doubtfulFindings(report).map(({ id }) => gap(id)),
+    ...(report.missingHosts ?? []).map(({ host }) => gap(host, [gapId(`the calls of ${host}`)])),
+    ...wideEntries(report).map(({ entry }) => gap(entry)),
+    ...(report.cutShort === undefined ? [] : [gap('the remaining experiments')]),
+    ...(report.mayHaveChangedOriginal === true ? [gap(ORIGINALS)] : []),
+  ];
+}
+
+/** Returns the entries of the accept file that have matched nothing. A failure that is hard to reproduce need not appear. */
+export function unusedEntries(report: CheckReport): readonly string[] {
+  const { accept = [], usedEntries = [], probes, shard, cutShort, isInterrupted } = report;
+  if (probes.left > 0 || shard !== null || cutShort !== undefined || isInterrupted) return [];
+  const used = [...usedEntries, ...checkVerdict(report).accepted.map(({ entry }) => entry)];
+  return accept.filter((entry) => !used.includes(entry) && !entry.startsWith(UNPROVEN));
 }
 
 /** The verdict of a check as scripts get it. */

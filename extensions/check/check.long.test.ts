@@ -298,7 +298,7 @@ describe('with one bug', { timeout: 0 }, () => {
       unchecked: [{ reason: 'the time ran out' }],
     });
     expect((await lockstep(project(), 'check', '--for', '1ms', '--quiet')).stdout).toBe(
-      'NOTHING CHECKED  the time ran out before any route was checked: raise --for\n',
+      'VACUOUS  the time ran out before any route was checked: raise --for\n',
     );
   });
 

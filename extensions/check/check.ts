@@ -14,6 +14,7 @@ import type { Interrupt } from '../../runner/host/interrupt.ts';
 import { isSettling } from '../../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
+import { unusedEntries } from './check-report.ts';
 import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from './experiments/lab/simulated/lab-system.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
@@ -81,7 +82,8 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
   const warned = isMachineDisposable()
     ? { ...found, warnings: [REAL_FILES_WARNING, ...(found.warnings ?? [])] }
     : found;
-  const report = request.accepts ? acceptAll(warned, host) : warned;
+  const listed = { ...warned, unusedEntries: (inPlace?.only ?? null) === null ? unusedEntries(warned) : [] };
+  const report = request.accepts ? acceptAll(listed, host) : listed;
   if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
   return report;
 }
@@ -183,6 +185,7 @@ async function searched(
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     const leftOut = describeLeftOut(dispatcher, accepted, acceptFileOf(loaded.path));
+    const reported = results.report(dispatcher.whyLeft);
     const exitCode = recording?.exitCode ?? 0;
     const omissions = [
       ...(exitCode === 0
@@ -202,7 +205,8 @@ async function searched(
       cutShort: recording?.cutShort,
       ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
-      ...results.report(dispatcher.whyLeft),
+      ...reported,
+      usedEntries: [...(reported.usedEntries ?? []), ...leftOut.usedEntries],
       acceptFile: acceptFileOf(loaded.path),
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],
@@ -229,5 +233,5 @@ function acceptAll(report: CheckReport, host: Host): CheckReport {
   const ids = report.findings.map(({ id }) => id);
   const entries = [...new Set(report.findings.flatMap(({ causeIds }) => causeIds))];
   if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, entries);
-  return { ...report, findings: [], accepted: [...report.accepted, ...ids] };
+  return { ...report, findings: [], accepted: [...report.accepted, ...ids], addedEntries: entries };
 }

@@ -1,5 +1,6 @@
 import type { Accepted } from './accept-file.ts';
-import { UNCHECKED } from './check-report.ts';
+import { UNCHECKED } from '../../sim/checks/property/claim-id.ts';
+import { UNDER_ACCEPT } from './check-report.ts';
 import type { Gap } from './experiments/lab/gap.ts';
 import type { PropertyCoverage } from './experiments/lab/property-coverage.ts';
 
@@ -8,6 +9,8 @@ export interface LeftOut {
   /** Those that leave the check incomplete. */
   readonly omissions: readonly string[];
   readonly notes: readonly string[];
+  /** The entries of the accept file that have turned an omission into a note. */
+  readonly usedEntries: readonly string[];
 }
 
 /** Describes the gaps of a check, and the properties of its system that it has not checked. */
@@ -17,12 +20,14 @@ export function describeLeftOut(
   acceptFile: string,
 ): LeftOut {
   const [omissions, notes]: [string[], string[]] = [[], []];
-  for (const { name, text } of [...coverage.flatMap(gapOf), ...gaps])
+  const all = [...coverage.flatMap(gapOf), ...gaps];
+  for (const { name, text } of all)
     if (accept.includes(UNCHECKED + name)) notes.push(text);
-    else omissions.push(`${text}. To allow that, list '${UNCHECKED}${name}' under accept in ${acceptFile}`);
+    else omissions.push(`${text}. To allow that, list '${UNCHECKED}${name}'${UNDER_ACCEPT}${acceptFile}`);
   const unclaimed = coverage.flatMap(({ id, kind }) => (kind === 'unclaimed' ? id : []));
   if (unclaimed.length > 0) notes.push(`properties that need runs with seeds: ${unclaimed.join(', ')}`);
-  return { omissions, notes };
+  const usedEntries = accept.filter((entry) => all.some(({ name }) => entry === UNCHECKED + name));
+  return { omissions, notes, usedEntries };
 }
 
 function gapOf(coverage: PropertyCoverage): readonly Gap[] {

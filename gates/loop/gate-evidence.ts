@@ -9,6 +9,7 @@ import {
   withFixCheck,
 } from '../../reports/index.ts';
 import type { CampaignSettings, RecheckReport, Seed } from '../../reports/index.ts';
+import { withAcceptedClaims } from '../../reports/campaign/accepted-tally.ts';
 import { injectedIn } from '../../runner/fix/origin.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import type { ObservedRun } from './subject.ts';
@@ -59,7 +60,12 @@ export class GateEvidence {
     );
     const verdict = campaignVerdict(campaign);
     const [head = '', ...details] = gateSummary(
-      { ...summary, properties: campaign.properties, vacuous: campaign.vacuous },
+      {
+        ...summary,
+        properties: campaign.properties,
+        vacuous: campaign.vacuous,
+        accepted: withAcceptedClaims(summary.accepted, verdict),
+      },
       verdict,
       plainPaint,
       warnings,

@@ -3,6 +3,7 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
+import { controlInput, withTestedSuspicions } from '../../runner/run/control-run.ts';
 import { decidingOutcome, mayOmitFaults } from '../../runner/run/without-faults.ts';
 import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
@@ -52,7 +53,9 @@ export async function definedSubject(
     async run(seed) {
       const input = inputOf(seed);
       showNextRun();
-      return outcomeOf(input);
+      return withTestedSuspicions(await outcomeOf(input), (kind) =>
+        observe(controlInput(system, input, kind)),
+      );
     },
     async repeat(seed, first) {
       // Programs read clocks and random numbers, and get those of the simulation.

@@ -50,9 +50,14 @@ export const KILL = `faults: ['kill'], generate: () => ({ faults: [{ at: 3 * SEC
 interface Document {
   readonly outcome?: string;
   readonly error?: object;
+  readonly observed?: readonly string[];
   readonly undecided?: readonly string[];
+  readonly acceptable?: readonly string[];
   readonly remarks?: readonly { readonly text: string; readonly remedy?: string }[];
 }
+
+/** Where a campaign can say something against its result. */
+type Field = 'observed' | 'undecided' | 'warnings';
 
 /** A mistake, its remedy, and what Lockstep says about it. */
 export interface Case {
@@ -75,7 +80,7 @@ export async function campaignIn(
   { files, seeds = 2 }: Partial<Case>,
   scenario?: string,
   ...more: string[]
-): Promise<{ outcome: unknown; undecided: string; warnings: string }> {
+): Promise<{ outcome: unknown; acceptable: readonly string[] } & Record<Field, string>> {
   writeTree(sandbox.directory, {
     'app.mjs': server(''),
     ...files,
@@ -85,17 +90,25 @@ export async function campaignIn(
   const subject = scenario === undefined ? ['--system', './system.ts'] : ['--scenario', './own.yaml'];
   const campaign = ['--seeds', `1..${seeds}`, '--jobs', '1', '--no-shrink', '--json', ...more];
   await sandbox.run(createBackend(sandbox.host()), ...subject, ...campaign);
-  const { outcome, undecided = [], remarks = [], error } = JSON.parse(sandbox.stdout) as Document;
+  const document = JSON.parse(sandbox.stdout) as Document;
+  const { outcome, observed = [], undecided = [], acceptable = [], remarks = [], error } = document;
   const warnings = remarks.map(({ text, remedy = '' }) => `${text} ${remedy}`).join('\n');
-  return { outcome: outcome ?? error, undecided: undecided.join('\n'), warnings };
+  return {
+    outcome: outcome ?? error,
+    acceptable,
+    observed: observed.join('\n'),
+    undecided: undecided.join('\n'),
+    warnings,
+  };
 }
 
-/** Tests that each case has its message in this field, and passes without it once the remedy is applied. */
-export function testCases(
-  cases: Record<string, Case>,
-  outcome: string,
-  field: 'undecided' | 'warnings',
-): void {
+/** Returns the option that accepts these ids. */
+export function accepting(ids: readonly string[]): string {
+  return `accept: ${JSON.stringify(ids.map((failure) => ({ failure, reason: 'Known.' })))}`;
+}
+
+/** Tests that each case has its message in this field, and loses it with the entries that it prints, or with its remedy. */
+export function testCases(cases: Record<string, Case>, outcome: string, field: Field): void {
   const campaignOf = (parts: string, each: Case, scenario?: string): ReturnType<typeof campaignIn> => {
     const sandbox = new Sandbox();
     onTestFinished(() => sandbox.remove());
@@ -104,6 +117,16 @@ export function testCases(
   it.each(Object.entries(cases))('for %s', async (_name, each) => {
     const result = await campaignOf(each.wrong, each, each.scenario?.[0]);
     expect(result).toMatchObject({ outcome, [field]: expect.stringContaining(each.says) as string });
+    if (field === 'warnings' || outcome === 'vacuous') return;
+    const accepted = await campaignOf(
+      `${each.wrong}, ${accepting(result.acceptable)}`,
+      each,
+      each.scenario?.[0],
+    );
+    expect(accepted).toMatchObject({
+      outcome: expect.stringMatching(/^passed$|^vacuous$/) as string,
+      acceptable: [],
+    });
   });
 
   it.each(Object.entries(cases).filter(([, each]) => hasRemedy(each)))('only for %s', async (_name, each) => {

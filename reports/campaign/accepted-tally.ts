@@ -1,6 +1,7 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { AcceptedFailure, PropertyResult, RunResult } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 /** An accepted failure, with the runs that had it. */
 export interface AcceptedKind extends AcceptedFailure {
@@ -50,6 +51,21 @@ export function addAccepted(
     endedRuns: before.endedRuns + next.endedRuns,
     failures: [...failures.values()],
   };
+}
+
+/** Counts the entries that have set aside a claim about the runs as a whole. */
+export function withAcceptedClaims(
+  accepted: AcceptedSummary | null,
+  verdict: Pick<Verdict, 'accepted'>,
+): AcceptedSummary | null {
+  if (accepted === null) return null;
+  const failures = accepted.failures.map((kind) => {
+    const claim = verdict.accepted.find(({ entry }) => entry === kind.failure);
+    return claim === undefined
+      ? kind
+      : { ...kind, runs: Math.max(kind.runs, claim.violated + claim.undecided) };
+  });
+  return { ...accepted, failures };
 }
 
 /** Returns the reason why runs have tested nothing if no property that can fail has held beside their accepted failures. */

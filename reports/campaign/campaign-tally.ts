@@ -6,7 +6,7 @@ import { checklistOf } from '../checklist/checklist.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
-import { onlyAccepted } from './accepted-tally.ts';
+import { onlyAccepted, withAcceptedClaims } from './accepted-tally.ts';
 import { NO_FIGURES, addFigures, figuresOf } from './campaign-figures.ts';
 import type { CountedRun, Figures } from './campaign-figures.ts';
 import type { Coverage } from './campaign-coverage.ts';
@@ -20,9 +20,9 @@ import { nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { campaignResult } from '../verdict/campaign-verdict.ts';
+import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
-import { withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
+import { openObligations, withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends CountedRun {
@@ -205,9 +205,9 @@ export class CampaignTally {
     const { evidence } = this.evidence;
     const { done, events, virtualMicros, attention, injected, totals, accepted } = this.figures;
     const { skippedItems, skippedRuns, routineRuns } = this.figures;
-    // Another shard may meet what this one has not.
-    const obligations = this.frame.isPart === true ? [] : evidence.obligations;
-    const properties = withUnmetObligations(this.byProperty.results(this.frame), obligations);
+    const extent = { isShard: this.frame.isPart === true, isWhole: done > 1 && this.failed.count === 0 };
+    const open = openObligations(evidence.obligations, extent);
+    const properties = withUnmetObligations(this.byProperty.results(this.frame), open);
     const isPass = end === 'ended' && this.failed.count === 0;
     const vacuous = isPass ? [...nothingTested(evidence), ...onlyAccepted(accepted, properties)] : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
@@ -238,6 +238,7 @@ export class CampaignTally {
       scenario,
       ...substituteOf(this.frame),
       ...judged,
+      accepted: withAcceptedClaims(accepted, campaignVerdict(judged)),
       ranged: to !== null,
       verdict: campaignResult(judged),
       hash: (this.hash === '' ? createHash('sha256').digest('hex') : this.hash).slice(0, 16),

@@ -101,7 +101,8 @@ export class EvidenceTally {
       // One subject can have several doubts.
       const key = each.isFinal === true ? `${each.id}, ${each.reason}` : each.id;
       const first = this.obligations.get(key) ?? each;
-      this.obligations.set(key, { ...first, isMet: first.isMet || each.isMet });
+      const worst = each.isFailure === true && first.isFailure !== true ? each : first;
+      this.obligations.set(key, { ...worst, isMet: first.isMet || each.isMet });
     }
     for (const each of attempts) {
       const counter = this.attempts.getOrInsertComputed(each.kind, () => new AttemptCounter(each.kind));

@@ -13,13 +13,31 @@ export function withoutMetObligations(
   return { ...others, ...(left.length > 0 && { remarks: left }) };
 }
 
-/** Makes each property undecided that depends on an obligation which no run has met. */
+/** Which runs a verdict is about. `isWhole` is true for a campaign of several runs without a violation. */
+interface Extent {
+  readonly isShard: boolean;
+  readonly isWhole: boolean;
+}
+
+/** Returns the obligations that count against these runs. Other shards may meet what one has not, or refute its suspicion. */
+export function openObligations(
+  obligations: readonly ObligationResult[] | undefined,
+  { isShard, isWhole }: Extent,
+): readonly ObligationResult[] {
+  return (obligations ?? []).filter(({ isMet, isWarning, isFinal, isFailure, suspicion, needsCampaign }) => {
+    if (isMet || isWarning === true) return false;
+    if (isFailure === true) return !isShard || suspicion === undefined;
+    return (isFinal === true || !isShard) && (isWhole || needsCampaign !== true);
+  });
+}
+
+/** Makes each property undecided that depends on one of the {@link openObligations}. */
 export function withUnmetObligations(
   properties: readonly CampaignProperty[],
-  obligations: readonly ObligationResult[] = [],
+  open: readonly ObligationResult[],
 ): CampaignProperty[] {
   return properties.map((each) => {
-    const unmet = obligations.find(({ isMet, property }) => !isMet && property === each.id);
+    const unmet = open.find(({ property }) => property === each.id);
     if (unmet === undefined || each.status !== 'held' || each.undecidedRuns !== undefined) return each;
     const { reason, remedy } = unmet;
     return {

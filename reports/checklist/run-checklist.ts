@@ -1,5 +1,6 @@
 import type { RunResult } from '../../sim/index.ts';
 import type { RunReport } from '../run/run-report.ts';
+import { openObligations } from '../campaign/obligation-effects.ts';
 import { checklistOf } from './checklist.ts';
 import type { Checklist } from './checklist.ts';
 import type { Injected } from './injected.ts';
@@ -13,16 +14,22 @@ type Part<Field extends keyof RunReport, Result extends keyof RunResult> = Pick<
 export function runChecklist({
   properties,
   result,
-}: Part<'properties', 'violation' | 'properties' | 'measures'>): Checklist {
+  obligations,
+}: Part<'properties' | 'obligations', 'violation' | 'properties' | 'measures'>): Checklist {
   const violations = result.violation === null ? [] : [result.violation];
   // A seed can generate nodes that some of the selected properties do not apply to.
   const checked = new Set(result.properties.map(({ id }) => id));
   const inapplicable = properties
     .filter(({ id }) => !checked.has(id))
     .map(({ id, kind }) => ({ id, kind, status: 'not-exercised', exercised: 0 }) as const);
+  const open = openObligations(obligations, { isShard: false, isWhole: false });
+  const results = result.properties.map((each) => {
+    const unmet = open.find(({ property }) => property === each.id);
+    return unmet === undefined ? each : { ...each, undecided: unmet.reason };
+  });
   return checklistOf({
     infos: properties,
-    results: [...result.properties, ...inapplicable],
+    results: [...results, ...inapplicable],
     measures: result.measures,
     violations,
   });
@@ -32,12 +39,17 @@ export function runChecklist({
 export function runInjected({
   latency,
   duration = Infinity,
+  counts,
   result,
-}: Part<'latency' | 'duration', 'counts' | 'violation' | 'virtualMicros'>): Injected {
+}: Part<'latency' | 'duration' | 'counts', 'counts' | 'violation' | 'virtualMicros'>): Injected {
   const recovery = result.violation === null ? result.virtualMicros - duration : 0;
   return {
     ...(latency !== undefined && { latency }),
     ...(recovery > 0 && { duration: [duration, duration], recovery: [recovery, recovery] }),
-    faults: result.counts.faults,
+    faults: Object.fromEntries(
+      Object.entries({ ...result.counts.faults, ...counts?.effectiveFaults }).filter(
+        ([, times]) => times > 0,
+      ),
+    ),
   };
 }

@@ -49,10 +49,10 @@ function overallVerdict(
   const has = (wanted: ComparisonRow['verdict']): boolean => rows.some(({ verdict }) => verdict === wanted);
   const isAnswered = has('passed') || has('incomplete');
   const { outcome } = verdictOf({
-    claims: rows.map(({ values, verdict, runs, violated }) => ({
+    claims: rows.map(({ values, verdict, runs }) => ({
       id: values.join(),
       held: verdict === 'passed' ? runs : 0,
-      violated,
+      violated: Number(verdict === 'violated'),
       undecided: Number(verdict === 'incomplete' || verdict === 'vacuous'),
       isRequired: false,
     })),

@@ -10,7 +10,7 @@ import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
 import type { Seed } from '../seed.ts';
 import { campaignEvidence } from '../verdict/campaign-verdict.ts';
-import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { formatObserved, formatUndecided } from '../verdict/verdict-texts.ts';
 import { verdictOf } from '../verdict/verdict.ts';
 
 /** The name under which a run's longest outage is compared, as if it were a measure. */
@@ -95,13 +95,18 @@ export class RowTally {
     const measured = summary.properties.filter(({ id }) => objectives.has(id)).map(({ runs }) => runs);
     return {
       ...this.known,
-      verdict: outcome === 'interrupted' ? 'vacuous' : violated === 0 && missed > 0 ? 'missed' : outcome,
+      verdict:
+        outcome === 'interrupted'
+          ? 'vacuous'
+          : violated + verdict.observed.length === 0 && missed > 0
+            ? 'missed'
+            : outcome,
       runs: seeds.done,
       measuredRuns: Math.min(seeds.done, ...measured),
       missed,
       violated,
       ...(failure && { failure }),
-      undecided: formatUndecided(verdict),
+      undecided: [...formatObserved(verdict), ...formatUndecided(verdict)],
       untested:
         outcome === 'violated'
           ? []

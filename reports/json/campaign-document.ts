@@ -24,10 +24,11 @@ import { totalsFields } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
 import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
 import type { Outcome, UndecidedCheck } from '../verdict/verdict.ts';
-import { undecidedField } from '../verdict/verdict-texts.ts';
+import { claimFields } from '../verdict/verdict-texts.ts';
+import type { ClaimFields } from '../verdict/verdict-texts.ts';
 
 /** The `--json` output of a campaign. */
-export interface CampaignDocument extends Partial<RunTotals> {
+export interface CampaignDocument extends Partial<RunTotals>, ClaimFields {
   readonly schema: 1;
   readonly scenario: string;
   /** The inclusive range of seeds. The first `done` of them have run. */
@@ -38,8 +39,6 @@ export interface CampaignDocument extends Partial<RunTotals> {
   readonly outcome: Outcome;
   /** Whether all seeds have run, something was tested, and every check was decided. */
   readonly complete: boolean;
-  /** A description of each undecided check. Absent if there is none. */
-  readonly undecided?: readonly string[];
   /** The reason why not all requested seeds have run. Absent if all have. */
   readonly end?: Exclude<CampaignSummary['end'], 'ended'>;
   /** A hash over the hashes of the runs in seed order, as 16 hexadecimal digits. */
@@ -169,7 +168,7 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
     verdict: campaignResult(summary, requiresComplete),
     outcome: campaignVerdict(summary).outcome,
     complete: campaignVerdict(summary).isComplete,
-    ...undecidedField(campaignVerdict(summary)),
+    ...claimFields(campaignVerdict(summary)),
     ...(summary.end === 'ended' ? {} : { end: summary.end }),
     hash: summary.hash,
     eventsPerSecond: Math.round(summary.eventsPerSecond),

@@ -1,5 +1,5 @@
 import type { Attempts, Finding, Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
-import { acceptedField, acceptedOf } from '../campaign/accepted-tally.ts';
+import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import { evidenceFields, evidenceOf } from '../campaign/evidence.ts';
 import type { ProgramEvidence } from '../campaign/evidence.ts';
@@ -13,16 +13,16 @@ import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
 import { totalsFields, totalsOf } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
-import { runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
-import { resultOf } from '../verdict/verdict.ts';
+import { acceptedInRun, runResult, runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
 import type { Outcome } from '../verdict/verdict.ts';
-import { undecidedField } from '../verdict/verdict-texts.ts';
+import { claimFields } from '../verdict/verdict-texts.ts';
+import type { ClaimFields } from '../verdict/verdict-texts.ts';
 
 /** A finding that the system reports about a run, in JSON output. */
 export type RemarkDocument = Omit<Finding, 'subjects' | 'atMicros'>;
 
 /** The `--json` output of a single run or a replay. */
-export interface RunDocument extends Partial<RunTotals> {
+export interface RunDocument extends Partial<RunTotals>, ClaimFields {
   /** Extra fields that the system adds ({@link RunAccount.documents}). */
   readonly [field: string]: unknown;
   readonly schema: 1;
@@ -34,8 +34,6 @@ export interface RunDocument extends Partial<RunTotals> {
   readonly outcome: Outcome;
   /** Whether something was tested, and every check was decided. */
   readonly complete: boolean;
-  /** A description of each undecided check. Absent if there is none. */
-  readonly undecided?: readonly string[];
   readonly virtualMs: number;
   readonly events: number;
   /** The run's hash, as 16 hexadecimal digits. */
@@ -155,15 +153,15 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     schema: 1,
     scenario: report.scenario,
     seed: report.seed,
-    verdict: requiresComplete ? resultOf(verdict, true) : result.verdict,
+    verdict: runResult(verdict, requiresComplete),
     outcome: verdict.outcome,
     complete: verdict.isComplete,
-    ...undecidedField(verdict),
+    ...claimFields(verdict),
     virtualMs: result.virtualMicros / 1000,
     events: result.events,
     hash: result.hash,
     nodes: report.nodes,
-    checklist: runChecklist({ result, properties: applicable }).rows,
+    checklist: runChecklist({ ...report, properties: applicable }).rows,
     properties: result.properties.map(
       ({ id, requirements, kind, status, exercised, undecided, excused, exemptions }) => {
         return {
@@ -180,7 +178,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     ),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),
-    ...acceptedField(acceptedOf(result, report.seed)),
+    ...acceptedField(acceptedInRun(report, report.seed)),
     plan: planDocument(report.plan.faults.length, report.plan.skipped?.length ?? 0, report.shrunk),
     ...totalsFields(totalsOf(report)),
     ...own?.findings,

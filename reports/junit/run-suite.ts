@@ -6,15 +6,13 @@ import { runDirectory } from '../seed.ts';
 import { failureReport } from '../terminal/failure-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
 import { runReport, verdictLine } from '../terminal/run-tables.ts';
-import { acceptedOf } from '../campaign/accepted-tally.ts';
 import { ACCEPTED_OUTCOME, acceptedCases, hasAcceptedFailure } from './accepted-cases.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import { runVerdict } from '../verdict/run-verdict.ts';
+import { acceptedInRun, runResult, runVerdict } from '../verdict/run-verdict.ts';
 import { formatUndecided, formatUnexercised } from '../verdict/verdict-texts.ts';
-import { resultOf } from '../verdict/verdict.ts';
 import { completedOutcome } from './verdict-case.ts';
 
 /**
@@ -46,7 +44,7 @@ export function runSuite(
     name: runSuiteName(scenario, seed),
     properties: [
       ['seed', String(seed)],
-      ['verdict', requiresComplete ? resultOf(verdict, true) : result.verdict],
+      ['verdict', runResult(verdict, requiresComplete)],
       ['hash', result.hash],
       ['events', String(result.events)],
       ['virtualSeconds', String(Math.round(result.virtualMicros / 1_000_000))],
@@ -62,7 +60,7 @@ export function runSuite(
       ...(violation === null || known
         ? []
         : [{ name: violation.property, realMs: 0, outcome: violationOutcome(report, context) }]),
-      ...acceptedCases(acceptedOf(result)),
+      ...acceptedCases(acceptedInRun(report)),
     ],
     output: (violation === null ? runReport(report, plainPaint) : [verdictLine(report, plainPaint)]).join(
       '\n',

@@ -1,3 +1,4 @@
+import { formatObserved } from '../verdict/verdict-texts.ts';
 import { resultOf } from '../verdict/verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import type { JunitOutcome } from './junit-suite.ts';
@@ -11,6 +12,8 @@ export function completedOutcome(
   requiresComplete: boolean,
   { message, text }: { readonly message: string; readonly text: string },
 ): JunitOutcome {
+  if (verdict.observed.length > 0)
+    return { kind: 'failure', type: 'observed', message, text: formatObserved(verdict).join('\n') };
   if (verdict.isComplete) return { kind: 'held' };
   const result = resultOf(verdict, requiresComplete);
   return result === 'passed' || result === 'violated'

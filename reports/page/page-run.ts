@@ -23,7 +23,12 @@ import { cluesOf } from './page-evidence.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
-import { formatUndecided, formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
+import {
+  formatObserved,
+  formatUndecided,
+  formatUnexercised,
+  withoutClaimed,
+} from '../verdict/verdict-texts.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
 export interface PagedRun extends Pick<
@@ -87,6 +92,7 @@ export function pageRunOf(
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
   const verdict = runVerdict(report);
   const findings: readonly NonNullable<PageRun['findings']>[number][] = [
+    ...formatObserved(verdict).map((text) => ({ text })),
     ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
     ...formatUnexercised(verdict, report.properties).map((text) => ({ text })),
     ...withoutClaimed([...summary, ...mostUsefulFirst(others)], verdict),

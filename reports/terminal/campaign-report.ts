@@ -20,7 +20,8 @@ import { scenarioTitle } from '../text/scenario-title.ts';
 import { formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { inlineText } from '../text/inline-text.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
-import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
+import type { Claim } from '../verdict/verdict.ts';
+import { formatEntries, formatObserved, formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
 import { formatMissedFeatures } from '../text/totals.ts';
 
 /** The maximum number of failures that are listed for each kind. */
@@ -40,7 +41,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...featureLines(summary),
     ...untilReachedLines(summary, paint),
     ...vacuousTables(summary),
-    ...undecidedTable(summary),
+    ...claimTables(summary),
     ...acceptedTable(summary),
     ...failureLists(summary, rerun, paint),
     ...requestTable(summary.evidence, paint),
@@ -71,9 +72,20 @@ function vacuousTables(summary: CampaignSummary): string[] {
   ];
 }
 
-function undecidedTable(summary: CampaignSummary): string[] {
-  const texts = formatUndecided(campaignVerdict(summary));
-  return texts.length === 0 ? [] : ['', 'Undecided:', ...texts.map((text) => `  ${inlineText(text)}`)];
+function claimTables(summary: CampaignSummary): string[] {
+  const verdict = campaignVerdict(summary);
+  const table = (title: string, texts: readonly string[], claims: readonly Claim[]): string[] =>
+    texts.length === 0
+      ? []
+      : [
+          '',
+          title,
+          ...[...texts.map((text) => inlineText(text)), ...formatEntries(claims)].map((text) => `  ${text}`),
+        ];
+  return [
+    ...table('Observed:', formatObserved(verdict), verdict.observed),
+    ...table('Undecided:', formatUndecided(verdict), verdict.undecided),
+  ];
 }
 
 function acceptedTable(summary: CampaignSummary): string[] {
@@ -95,7 +107,8 @@ export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): str
   const scenario = scenarioTitle(summary);
   const acceptedRuns = formatAcceptedRuns(summary.accepted);
   const none = acceptedRuns === '' ? 'no failure' : 'no new failure';
-  const failures = (failed === 0 ? none : formatCount(failed, 'failure')) + acceptedRuns;
+  const found = failed + campaignVerdict(summary).observed.length;
+  const failures = (found === 0 ? none : formatCount(found, 'failure')) + acceptedRuns;
   const seen = summary.untilReached ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
   const label = paint.bold(verdictLabel(summary, paint));

@@ -38,7 +38,7 @@ import {
 } from './summary-facts.ts';
 import { acceptEntry, formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import { splitOpenEnds, undecidedLines } from './open-ends.ts';
+import { blockingRows, splitOpenEnds } from './open-ends.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
@@ -119,7 +119,7 @@ export function gateSummary(
     `${paint.bold(outcomeLabel(verdict.outcome, paint))}  ${summary.scenario}: ${figures.join(', ')}`,
     ...summaryFacts(
       [
-        ['undecided', undecidedLines(verdict)],
+        ...blockingRows(verdict),
         ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['coverage', missedGoalLines(summary)],
         [verdict.outcome === 'incomplete' ? 'untested' : 'vacuous', vacuousLines(summary.vacuous)],
@@ -159,7 +159,7 @@ function summaryWith(
       : [...failureLines({ verdict, linesAbove }, clearest, summary, rerun, paint), '']),
     ...summaryFacts(
       [
-        ['undecided', undecidedLines(campaignVerdict(summary))],
+        ...blockingRows(campaignVerdict(summary)),
         ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
       ],
@@ -365,8 +365,8 @@ function remainingWarnings({
  * or the HTML report of its first run if more seeds would test just as little.
  */
 function nextCampaign(summary: CampaignSummary, rerun: Rerun): string | null {
-  const { seeds, end, failed, verdict, vacuous, evidence } = summary;
-  if (failed > 0 || end !== 'ended' || seeds.done === 0) return null;
+  const { seeds, end, verdict, vacuous, evidence } = summary;
+  if (verdict === 'violated' || end !== 'ended' || seeds.done === 0) return null;
   const isChance = vacuous.length > 0 ? mayBeChance(evidence) : seeds.done < MIN_RUNS_FOR_RATES;
   if (verdict === 'vacuous' && !isChance) return pageCommand(seeds.from, rerun);
   const first = seeds.from + seeds.done;

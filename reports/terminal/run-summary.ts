@@ -1,4 +1,3 @@
-import { acceptedOf } from '../campaign/accepted-tally.ts';
 import { formatAccepted } from '../text/accepted-texts.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import { withoutRepeatedRemarks } from '../campaign/nothing-tested.ts';
@@ -23,11 +22,11 @@ import {
   timeLines,
   vacuousLines,
 } from './summary-facts.ts';
-import { splitOpenEnds, undecidedLines } from './open-ends.ts';
+import { blockingRows, splitOpenEnds } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations, withRequestsCombined } from '../text/totals.ts';
-import { runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
+import { acceptedInRun, runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
 import { formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
@@ -63,7 +62,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     has('service') ? formatExpectedService : formatExpectedServiceBriefly,
   );
   const verdict = runVerdict(report);
-  const accepted = acceptedOf(result);
+  const accepted = acceptedInRun(report);
   const vacuous = untestedReasons(report);
   const injected = runInjected(report);
   const { activity } = totalsOf(report);
@@ -73,7 +72,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
-        ['undecided', undecidedLines(verdict)],
+        ...blockingRows(verdict),
         ['accepted', acceptedLines(formatAccepted(accepted))],
         ['warning', findingLines(openEnds)],
       ],

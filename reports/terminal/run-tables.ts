@@ -21,6 +21,7 @@ import { formatFaultCounts } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { formatUnserved } from '../text/expected-service.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
+import { runInjected } from '../checklist/run-checklist.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
 import { outcomeLabel } from '../verdict/verdict-texts.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
@@ -152,7 +153,7 @@ function whatHappened(report: RunReport, paint: Paint): string[] {
   const sometimes = properties.filter(({ kind }) => kind === 'sometimes');
   const seen = sometimes.filter(({ exercised }) => exercised > 0);
   const unseen = sometimes.filter(({ exercised }) => exercised === 0);
-  const faults = formatFaultCounts(counts.faults);
+  const faults = formatFaultCounts(runInjected(report).faults);
   const skipped = formatSkipped(plan);
   const lost = `${count(counts.lost)} lost, ${count(counts.dropped)} dropped, ${count(counts.duplicated)} duplicated`;
   const sent = `${formatCount(counts.sent, 'message')} sent, ${count(counts.delivered)} delivered`;

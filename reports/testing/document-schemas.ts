@@ -124,7 +124,6 @@ const recovery = z.strictObject({
   fromMs: z.number().min(0),
   ms: z.number().min(0),
   complete: z.boolean(),
-  undecided: z.array(z.string()).optional(),
   fault: z.strictObject({ name: z.string().min(1), atMs: z.number().min(0) }),
 });
 const served = z.strictObject({
@@ -196,6 +195,9 @@ const servedCount = z.strictObject({
 });
 
 const evidence = {
+  observed: z.array(z.string()).optional(),
+  undecided: z.array(z.string()).optional(),
+  acceptable: z.array(z.string()).optional(),
   features: z
     .array(z.strictObject({ name: z.string().min(1), runs: count }))
     .min(1)
@@ -255,7 +257,6 @@ export const runDocumentSchema = z.strictObject({
   verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous']),
   outcome: z.enum(['passed', 'violated', 'incomplete', 'vacuous']),
   complete: z.boolean(),
-  undecided: z.array(z.string()).optional(),
   virtualMs: z.number().min(0),
   events: count,
   hash,
@@ -366,7 +367,6 @@ export const campaignDocumentSchema = z.strictObject({
   verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous', 'interrupted']),
   outcome: z.enum(['passed', 'violated', 'incomplete', 'vacuous', 'interrupted']),
   complete: z.boolean(),
-  undecided: z.array(z.string()).optional(),
   end: z.enum(['interrupted', 'broken-off']).optional(),
   hash,
   eventsPerSecond: z.number().min(0),

@@ -1,12 +1,18 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Finding, RunResult } from '../../sim/index.ts';
+import { isClaimId } from '../../sim/checks/property/claim-id.ts';
 import { BROAD_ACCEPT } from '../../sim/runs/results/finding.ts';
 import type { AcceptedKind, AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { seedText } from '../seed.ts';
 
-/** Returns the entry for the option `accept`. Its reason is empty, so that it is rejected until the user gives one. */
+/** Returns the option `accept` with one entry. */
 export function acceptEntry(signature: string): string {
+  return `accept: [${entryLiteral(signature)}]`;
+}
+
+/** Returns an entry in JavaScript and in YAML. Its reason is empty, so that it is rejected until the user gives one. */
+export function entryLiteral(signature: string): string {
   // A terminal would not show these characters as they are, so they could not be copied.
   const literal = JSON.stringify(signature).replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) =>
     character
@@ -14,7 +20,7 @@ export function acceptEntry(signature: string): string {
       .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
       .join(''),
   );
-  return `accept: [{ failure: ${literal}, reason: "" }]`;
+  return `{ failure: ${literal}, reason: "" }`;
 }
 
 /** Returns a warning for each cause that an entry of `accept` has met without naming it. */
@@ -25,7 +31,7 @@ export function broadEntries({ accepted = [] }: Pick<RunResult, 'accepted'>): re
       key: signature,
       subjects: [],
       text: `"${signature.startsWith(failure) ? signature.slice(failure.length).trim() : signature}" is only one of the causes that an entry of accept hides`,
-      remedy: `To accept only this cause, replace that entry with:\n${acceptEntry(signature).replace(/^accept: \[|\]$/g, '')}`,
+      remedy: `To accept only this cause, replace that entry with:\n${entryLiteral(signature)}`,
     })),
   );
 }
@@ -50,6 +56,7 @@ export function formatAccepted(accepted: AcceptedSummary | null): string[] {
 }
 
 function formatKind({ failure, reason, runs, firstSeed }: AcceptedKind): string {
+  if (isClaimId(failure)) return `"${failure}": ${reason}`;
   const seed = firstSeed === undefined ? '' : ` (${runs === 1 ? '' : 'first: '}seed ${seedText(firstSeed)})`;
   return `"${failure}" in ${formatCount(runs, 'run')}${seed}: ${reason}`;
 }

@@ -1,6 +1,8 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { Finding } from '../../sim/index.ts';
+import { gapId, obligationId } from '../../sim/checks/property/claim-id.ts';
+import { openObligations } from '../campaign/obligation-effects.ts';
 import { SERVED_REQUESTS } from '../../sim/checks/property/obligations.ts';
 import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import type { RemarkKind } from '../campaign/attention-tally.ts';
@@ -13,6 +15,8 @@ import { NOTHING_TESTED, mayBeChance, neverRuns, nothingTested } from '../campai
 export interface JudgedCampaign extends Pick<CampaignSummary, 'properties' | 'vacuous' | 'end' | 'isShard'> {
   readonly seeds: { readonly done: number };
   readonly evidence?: CampaignSummary['evidence'];
+  /** Null or absent if the system has no option `accept`. */
+  readonly accepted?: CampaignSummary['accepted'];
   readonly kinds: readonly { readonly property: string; readonly failures: number }[];
   readonly attention?: {
     readonly remarks?: readonly (Pick<Finding, 'kind' | 'text'> & Partial<RemarkKind>)[];
@@ -24,15 +28,18 @@ export interface JudgedCampaign extends Pick<CampaignSummary, 'properties' | 'va
 /** Converts runs to the record of evidence. A single run, a replay, a gate and a row of a comparison are campaigns too. */
 export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
   const { properties, kinds, vacuous, end, seeds, isShard = false, isSingleRun = false } = campaign;
+  const accept = campaign.accepted?.failures.map(({ failure }) => failure);
+  const claims = [
+    ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
+    ...configurationClaims(campaign.attention?.remarks ?? []),
+    ...properties.map((property) => claimOf(property, campaign)),
+    ...failedStartClaims(campaign),
+    ...obligationClaims(campaign),
+    ...requestClaims(campaign),
+  ];
   return {
-    claims: [
-      ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
-      ...configurationClaims(campaign.attention?.remarks ?? []),
-      ...properties.map(claimOf),
-      ...failedStartClaims(campaign),
-      ...obligationClaims(campaign),
-      ...requestClaims(campaign),
-    ],
+    claims: accept === undefined ? claims.map(({ entry: _, ...claim }) => claim) : claims,
+    ...(accept && { accept }),
     untested: seeds.done === 0 ? ['no run was made'] : vacuous,
     isCutShort: end !== 'ended',
     isSample: (isShard || isSingleRun) && seeds.done > 0 && !isHopeless(campaign),
@@ -63,6 +70,7 @@ function failedStartClaims({ evidence, attention }: JudgedCampaign): readonly Cl
     .filter((program) => program.neverStarted !== undefined && !neverRuns(program))
     .map(({ node, runs, endedRuns }) => ({
       id: `the start of ${node}`,
+      entry: gapId(`the start of ${node}`),
       held: runs - endedRuns,
       violated: 0,
       undecided: endedRuns,
@@ -84,6 +92,7 @@ function requestClaims(campaign: JudgedCampaign): readonly Claim[] {
     .filter(({ what }) => !claimed.has(what))
     .map(({ what }) => ({
       id: what,
+      entry: gapId(what, 'which never succeeded'),
       held: 0,
       violated: 0,
       undecided: 1,
@@ -98,15 +107,14 @@ function requestClaims(campaign: JudgedCampaign): readonly Claim[] {
     }));
 }
 
-function claimOf({ id, runs, undecidedRuns = 0, firstUndecided, required }: CampaignProperty): Claim {
-  return {
-    id,
-    held: runs,
-    violated: 0,
-    undecided: undecidedRuns,
-    isRequired: required,
-    ...(firstUndecided && { example: firstUndecided }),
-  };
+/** If an obligation has left the property undecided, the claim of that obligation says so. */
+function claimOf(property: CampaignProperty, { evidence }: JudgedCampaign): Claim {
+  const { id, runs, undecidedRuns = 0, firstUndecided: example, required } = property;
+  const claim = { id, held: runs, violated: 0, undecided: undecidedRuns, isRequired: required };
+  if (example === undefined) return claim;
+  if (evidence?.obligations?.some((each) => each.property === id && each.reason === example.reason) === true)
+    return { ...claim, undecided: 0 };
+  return { ...claim, example, entry: gapId(id, example.reason) };
 }
 
 /** The claim of a property that some runs have violated. */
@@ -130,27 +138,21 @@ function configurationClaims(
     }));
 }
 
-/** Returns the claims of the obligations that no run has met. Other shards may meet what one has not. */
+/** Returns the claims of the obligations that no run has met. No entry accepts one without which nothing is tested. */
 function obligationClaims(campaign: JudgedCampaign): readonly Claim[] {
-  const { evidence, isShard, seeds, kinds, properties, vacuous } = campaign;
-  const isWhole = seeds.done > 1 && kinds.length === 0;
-  const undecided = properties.flatMap(({ id, undecidedRuns }) => (undecidedRuns === undefined ? [] : [id]));
-  return (evidence?.obligations ?? [])
-    .filter(
-      ({ isMet, isFinal, isWarning }) =>
-        !isMet && isWarning !== true && (isFinal === true || isShard !== true),
-    )
-    .filter(
-      ({ needsCampaign, property = '' }) =>
-        (isWhole || needsCampaign !== true) && !undecided.includes(property),
-    )
+  const { evidence, isShard = false, seeds, kinds, vacuous } = campaign;
+  return openObligations(evidence?.obligations, { isShard, isWhole: seeds.done > 1 && kinds.length === 0 })
     .filter(({ id }) => id !== SERVED_REQUESTS || vacuous.length === 0)
-    .map(({ id, reason, remedy, isRequired = false }) => ({
-      id,
-      held: 0,
-      violated: 0,
-      undecided: 1,
-      isRequired,
-      example: { reason, ...(remedy !== undefined && { remedy }) },
-    }));
+    .map((obligation) => {
+      const { id, reason, remedy, isRequired = false, isFailure = false } = obligation;
+      return {
+        id,
+        held: 0,
+        violated: Number(isFailure),
+        undecided: Number(!isFailure),
+        isRequired,
+        example: { reason, ...(remedy !== undefined && { remedy }) },
+        ...(!isRequired && { entry: obligationId(obligation) }),
+      };
+    });
 }

@@ -1,5 +1,7 @@
 import type { RunResult } from '../../sim/index.ts';
-import { acceptedOf, onlyAccepted } from '../campaign/accepted-tally.ts';
+import { acceptedOf, onlyAccepted, withAcceptedClaims } from '../campaign/accepted-tally.ts';
+import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
+import type { Seed } from '../seed.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { RunEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
@@ -7,7 +9,7 @@ import { PropertyTallies } from '../campaign/property-tallies.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { campaignVerdict } from './campaign-verdict.ts';
 import { withFixCheck } from './fix-doubts.ts';
-import type { Verdict } from './verdict.ts';
+import type { Outcome, Verdict } from './verdict.ts';
 
 /** What the verdict of a single run depends on. */
 export interface JudgedRun extends RunEvidence {
@@ -34,11 +36,22 @@ export function runVerdict(run: JudgedRun): Verdict {
       ...onlyAccepted(acceptedOf(result), properties),
     ],
     evidence,
+    accepted: acceptedOf(result),
     attention: { remarks: findings },
     // No other seed can do better for a program that never starts.
     isSingleRun: neverStarted === undefined,
   };
   return campaignVerdict(withFixCheck(campaign, recheck));
+}
+
+/** The JSON field `verdict` of a single run. Unless completeness is required, it only says whether the run has failed. */
+export function runResult({ outcome }: Verdict, requiresComplete: boolean): Outcome {
+  return requiresComplete || outcome === 'violated' ? outcome : 'passed';
+}
+
+/** Returns what the entries of `accept` have set aside in a single run. */
+export function acceptedInRun(run: JudgedRun, seed?: Seed): AcceptedSummary | null {
+  return withAcceptedClaims(acceptedOf(run.result, seed), runVerdict(run));
 }
 
 /** Returns the sentences that explain why a run has tested nothing. */

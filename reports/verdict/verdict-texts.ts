@@ -2,6 +2,7 @@ import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { Claim, Outcome, Verdict } from './verdict.ts';
+import { acceptEntry } from '../text/accepted-texts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { formatPrecondition } from './precondition.ts';
 import type { Finding, PropertyInfo } from '../../sim/index.ts';
@@ -24,13 +25,33 @@ export function outcomeLabel(outcome: Outcome, paint: Paint, text = outcome.toUp
 
 /** Describes each undecided claim with its count and one example, followed by the options that would decide them. */
 export function formatUndecided({ undecided }: Verdict): readonly string[] {
-  const described = undecided.slice(0, MAX_DESCRIBED);
-  const more = undecided.length - described.length;
+  return formatClaims(undecided);
+}
+
+/** Describes each failure that no property's report shows, followed by the hints. */
+export function formatObserved({ observed }: Verdict): readonly string[] {
+  return formatClaims(observed);
+}
+
+/** Returns the entries of `accept` for those of the claims that a summary describes. */
+export function formatEntries(claims: readonly Claim[]): readonly string[] {
+  return claims
+    .slice(0, MAX_DESCRIBED)
+    .flatMap(({ entry }) => (entry === undefined ? [] : acceptEntry(entry)));
+}
+
+function formatClaims(claims: readonly Claim[]): readonly string[] {
+  const described = claims.slice(0, MAX_DESCRIBED);
+  const more = claims.length - described.length;
   return [
-    ...described.map((claim) => `${claim.id}${formatExample(claim)}`),
+    ...described.map(formatClaim),
     ...(more > 0 ? [`and ${count(more)} more`] : []),
     ...new Set(described.flatMap(({ example }) => example?.remedy ?? [])),
   ];
+}
+
+function formatClaim(claim: Claim): string {
+  return `${claim.id}${formatExample(claim)}`;
 }
 
 function formatExample({ undecided, example }: Claim): string {
@@ -38,7 +59,7 @@ function formatExample({ undecided, example }: Claim): string {
   if (example === undefined) return runs;
   const { seed } = example;
   const reason = violationTexts({ message: example.reason, expected: '', seen: '' }).message;
-  if (seed === undefined) return `${undecided === 1 ? '' : runs}, ${reason}`;
+  if (seed === undefined) return `${undecided <= 1 ? '' : runs}, ${reason}`;
   return `${runs} (${undecided === 1 ? '' : 'first: '}seed ${seedText(seed)}), ${reason}`;
 }
 
@@ -69,9 +90,22 @@ export function withoutClaimed<F extends Pick<Finding, 'kind'>>(
   return findings.filter(({ kind }) => !claimed.includes(kind));
 }
 
-/** Returns the JSON field `undecided`, unless every check is decided. */
-export function undecidedField({ undecided }: Verdict): { readonly undecided?: readonly string[] } {
-  return undecided.length === 0
-    ? {}
-    : { undecided: undecided.map((claim) => `${claim.id}${formatExample(claim)}`) };
+/** The fields of a JSON document that say what counts against a result, apart from violated properties. */
+export interface ClaimFields {
+  /** One sentence for each failure that is no violation of a property. Absent if there are none. */
+  readonly observed?: readonly string[];
+  /** One sentence for each reason why the result is incomplete. Absent if every check is decided. */
+  readonly undecided?: readonly string[];
+  /** The ids by which `accept` names those failures and reasons. Absent if there are none. */
+  readonly acceptable?: readonly string[];
+}
+
+/** Returns those fields of a verdict. */
+export function claimFields({ observed, undecided }: Verdict): ClaimFields {
+  const acceptable = [...observed, ...undecided].flatMap(({ entry }) => entry ?? []);
+  return {
+    ...(observed.length > 0 && { observed: observed.map(formatClaim) }),
+    ...(undecided.length > 0 && { undecided: undecided.map(formatClaim) }),
+    ...(acceptable.length > 0 && { acceptable }),
+  };
 }

@@ -1,6 +1,6 @@
 import type { Seed } from '../seed.ts';
 
-/** An example of a check that could not be decided. */
+/** An example of a check that could not be decided, or that has failed without a report of its own. */
 export interface UndecidedCheck {
   readonly seed?: Seed;
   readonly reason: string;
@@ -19,13 +19,17 @@ export interface Claim {
   readonly undecided: number;
   /** Whether the result is vacuous unless it has held at least once. */
   readonly isRequired: boolean;
-  /** The first undecided check, if it is known. */
+  /** The first such check, if it is known. */
   readonly example?: UndecidedCheck;
+  /** The `failure` of the entry of `accept` that sets it aside. Absent if no entry can. */
+  readonly entry?: string;
 }
 
 /** All that a verdict depends on. Each command converts its results to this record. */
 export interface VerdictEvidence {
   readonly claims: readonly Claim[];
+  /** The `failure` of each entry of `accept`. Default: none. */
+  readonly accept?: readonly string[];
   /** Sentences that explain why nothing was tested; empty if something was. */
   readonly untested: readonly string[];
   /** Whether Ctrl-C or an error ended the work early. */
@@ -44,6 +48,10 @@ export interface Verdict {
   readonly isComplete: boolean;
   /** Whether nothing was tested, or a required claim was not. That makes a sample incomplete, and anything else vacuous. */
   readonly lacksEvidence: boolean;
+  /** The violated claims with an example, which is all that reports have about them. */
+  readonly observed: readonly Claim[];
+  /** The claims that would count against the result without their entry of `accept`. */
+  readonly accepted: readonly Claim[];
   /** The claims with an undecided check. */
   readonly undecided: readonly Claim[];
   /** The required claims that have never held or failed. */
@@ -51,7 +59,11 @@ export interface Verdict {
 }
 
 /** Decides the verdict of every command. Missing evidence is never a pass. */
-export function verdictOf({ claims, untested, isCutShort, isSample }: VerdictEvidence): Verdict {
+export function verdictOf(evidence: VerdictEvidence): Verdict {
+  const { accept = [], untested, isCutShort, isSample } = evidence;
+  const accepted = evidence.claims.filter(({ entry }) => entry !== undefined && accept.includes(entry));
+  const claims = evidence.claims.filter((claim) => !accepted.includes(claim));
+  const observed = claims.filter(({ violated, example }) => violated > 0 && example !== undefined);
   const undecided = claims.filter((claim) => claim.undecided > 0);
   const unproven = claims.filter(({ isRequired, held, violated }) => isRequired && held + violated === 0);
   const isViolated = claims.some(({ violated }) => violated > 0);
@@ -65,7 +77,7 @@ export function verdictOf({ claims, untested, isCutShort, isSample }: VerdictEvi
   ];
   const [outcome = 'passed'] = outcomes.find(([, applies]) => applies) ?? [];
   const isComplete = !isCutShort && !lacksEvidence && undecided.length === 0;
-  return { outcome, isComplete, lacksEvidence, undecided, unproven };
+  return { outcome, isComplete, lacksEvidence, observed, accepted, undecided, unproven };
 }
 
 /**

@@ -40,6 +40,7 @@ import type {
   Watch,
   World,
 } from '../../sim/index.ts';
+import type { Suspicion } from '../../sim/checks/property/obligations.ts';
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
@@ -220,6 +221,8 @@ export interface PreparedRun {
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
   /** Returns this run without some of its restarts. Absent unless the seed alone has chosen the faults of programs. */
   withoutFaults?(restarts: OmittedFaults): PreparedRun;
+  /** Executes the variant of this run that tests a kind of suspicion. Absent unless the system has programs. */
+  runControl?(kind: Suspicion['kind'], yieldNow: YieldNow): Promise<Outcome>;
   /** For a result of `withoutFaults`: its argument. */
   readonly omittedFaults?: OmittedFaults;
   /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */
@@ -282,6 +285,8 @@ export interface Outcome extends RunEvidence {
   readonly result: RunResult;
   /** See `RunFindings.suspectedFaults`. */
   readonly suspectedFaults?: OmittedFaults;
+  /** See `RunFindings.lastSeen`. */
+  readonly lastSeen?: ReadonlyMap<string, Micros>;
   /** Every single observation of each measure. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   /** What operators would have seen. Absent if the system has no operators, or if the run was not watched. */

@@ -12,6 +12,7 @@ import {
   substituteOf,
 } from '../../reports/index.ts';
 import type { CampaignSettings, CampaignSummary, Rerun } from '../../reports/index.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import { InputCollector } from '../backend/external-inputs.ts';
 import { changesOf } from '../backend/run-request.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
@@ -39,6 +40,12 @@ import { identityOf, writeShard } from './shards/shard-file.ts';
 import { runsByThreads } from './workers/runs-by-threads.ts';
 import { singleThreadPool } from './workers/single-thread-pool.ts';
 import type { CampaignSetup, WorkerPool } from './workers/worker-pool.ts';
+
+const OUT_OF_TIME = doubt(
+  'the remaining seeds',
+  'because the time limit has left no time for them',
+  'Raise --for, or leave out the last seed, as in --seeds 1.., to run as many as fit.',
+);
 
 /** The summary of a campaign, and the options that repeat one of its runs. */
 export interface CampaignOutcome {
@@ -191,7 +198,9 @@ async function executeCampaign(
   try {
     const slowest = await source.count().finally(() => progress.end());
     // Ctrl-C during the very last run cuts nothing short.
-    const cut = interrupt.pressed() && !isSatisfied() && (to === null || tally.runs < to - from + 1);
+    const hasSeedsLeft = !isSatisfied() && (to === null || tally.runs < to - from + 1);
+    const cut = interrupt.pressed() && hasSeedsLeft;
+    if (!cut && hasSeedsLeft && to !== null) tally.addDoubts([OUT_OF_TIME]);
     summary = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
     if (cut ? tally.runs > 0 : tally.failures > 0) record.write(tally, elapsed(), extraFields());
     listener.counted?.({ summary, rerun });

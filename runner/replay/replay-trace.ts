@@ -30,6 +30,7 @@ import { withCode } from '../code/locate-code.ts';
 import { visibleReplay } from '../debug/visible-replay.ts';
 import { ProtectedFiles } from '../files/protected-files.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
+import { withTestedSuspicions } from '../run/control-run.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
 import { listenForInterrupt } from '../host/interrupt.ts';
@@ -153,7 +154,9 @@ async function replayOpened(
     files: { trace: file },
     ...(nearby && { recheck: nearby.report }),
     ...(request.mutant !== null && { mutant: request.mutant }),
-    ...evidenceIn(own),
+    ...evidenceIn(
+      await guarded(file, () => withTestedSuspicions(own, (kind) => prepared.runControl?.(kind, yieldNow))),
+    ),
     ...(own.operator === undefined ? {} : { operator: own.operator }),
     ...(own.account === undefined ? {} : { account: own.account }),
   };

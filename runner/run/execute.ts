@@ -40,6 +40,7 @@ import type { YieldNow } from '../host/slices.ts';
 import type { Host } from '../host/host.ts';
 import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { viewerCode } from './viewer-code.ts';
+import { withTestedSuspicions } from './control-run.ts';
 import { endsWorse } from './without-faults.ts';
 import { TraceOutput } from '../files/trace-output.ts';
 import { maskShownJson } from '../../platform/secrets/secrets.ts';
@@ -132,7 +133,10 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
   if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
-  const report = { ...reportOf(prepared, outcome, realMs, execution), files: written?.files ?? {} };
+  const tested = await guarded(execution, () =>
+    withTestedSuspicions(outcome, (kind) => prepared.runControl?.(kind, execution.yieldNow)),
+  );
+  const report = { ...reportOf(prepared, tested, realMs, execution), files: written?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
     const files = { ...report.files, ...page };

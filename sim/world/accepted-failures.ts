@@ -1,6 +1,8 @@
 import { moment } from '../primitives/clock/duration.ts';
 import type { Clue } from '../primitives/process/clue.ts';
 import { acceptedProperty } from '../checks/property/accepted-failure.ts';
+import { UNCHECKED, gapId, isClaimId } from '../checks/property/claim-id.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
 import type { AcceptedFailure, AcceptedResult } from '../checks/property/accepted-failure.ts';
 
 /** The texts by which a violation is recognised. */
@@ -16,6 +18,7 @@ export interface Signatures {
 export class AcceptedFailures {
   private readonly bySignature: Map<string, AcceptedResult>;
   private readonly properties: ReadonlySet<string>;
+  private readonly hasGaps: boolean;
   /** The outlines of the violations that have been accepted. */
   private readonly outlines = new Set<string>();
   /** Whether one of them has ended the run. */
@@ -24,6 +27,7 @@ export class AcceptedFailures {
   constructor(accept: readonly AcceptedFailure[]) {
     this.bySignature = new Map(accept.map(({ failure, reason }) => [failure, { failure, reason }]));
     this.properties = new Set(accept.map(acceptedProperty));
+    this.hasGaps = accept.some(({ failure }) => failure.startsWith(UNCHECKED));
   }
 
   get results(): readonly AcceptedResult[] {
@@ -66,6 +70,13 @@ export class AcceptedFailures {
     return entry.first === undefined ? 'first' : 'later';
   }
 
+  /** Like {@link AcceptedFailures.record}, for a check of a property that is undecided for this reason. */
+  recordGap(property: string, reason: string, atMicros: Micros): 'first' | 'later' | 'not-accepted' {
+    if (!this.hasGaps) return 'not-accepted';
+    const id = gapId(property, reason);
+    return this.record({ signature: id, outline: id }, { atMicros, message: reason });
+  }
+
   /** Ends the run at an accepted failure of this property. Returns false if the run has had none. */
   endAt(property: string): boolean {
     const entry = this.results.find((each) => each.first && acceptedProperty(each) === property);
@@ -77,8 +88,8 @@ export class AcceptedFailures {
 
   /** Names the accepted failures so far, because a later violation may be their consequence. */
   clues(): readonly Clue[] {
-    const lines = this.results.flatMap(({ first }) =>
-      first === undefined
+    const lines = this.results.flatMap(({ failure, first }) =>
+      first === undefined || isClaimId(failure)
         ? []
         : [`an accepted failure came first, at ${moment(first.atMicros)}: ${first.message}`],
     );

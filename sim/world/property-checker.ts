@@ -11,6 +11,7 @@ import type {
   ClockJump,
   Monitor,
   PropertyFamily,
+  PropertyInfo,
   Reporter,
   ViolationDetail,
   Watch,
@@ -95,7 +96,9 @@ export class PropertyChecker<T extends ProcessTypes> {
     this.probes = probes;
     this.view = view;
     this.measureLog = new MeasureLog(view);
-    for (const info of BUILT_IN) this.tallies.set(info.id, new PropertyTally(info));
+    const tallyOf = (info: PropertyInfo): PropertyTally =>
+      new PropertyTally(info, (reason) => this.acceptedFailures.recordGap(info.id, reason, view.now));
+    for (const info of BUILT_IN) this.tallies.set(info.id, tallyOf(info));
     const wanted = selected === undefined ? null : new Set(selected);
     // Any monitor may be the one that records the measure of an objective.
     const needsMeasures = families.some(({ properties }) =>
@@ -110,7 +113,7 @@ export class PropertyChecker<T extends ProcessTypes> {
         }
         if (wanted?.has(info.id) ?? info.onlyIfNamed !== true) {
           chosen.add(info.id);
-          this.tallies.set(info.id, new PropertyTally(info));
+          this.tallies.set(info.id, tallyOf(info));
         } else {
           this.unselected.set(info.id, new PropertyTally(info));
           if (needsMeasures && info.objective === undefined && info.onlyIfNamed !== true) chosen.add(info.id);

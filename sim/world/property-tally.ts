@@ -32,8 +32,12 @@ export class PropertyTally implements Counter {
   private readonly excused = new Map<Excuse, number>();
   private readonly periods: Period[] = [];
 
-  constructor(info: PropertyInfo) {
+  private readonly recordGap: (reason: string) => 'first' | 'later' | 'not-accepted';
+
+  /** `recordGap` says whether the user accepts that a check is undecided for this reason. */
+  constructor(info: PropertyInfo, recordGap: PropertyTally['recordGap'] = () => 'not-accepted') {
     this.info = info;
+    this.recordGap = recordGap;
   }
 
   add(): void {
@@ -42,12 +46,12 @@ export class PropertyTally implements Counter {
 
   /** See `Reporter.excuse`. */
   excuse(excuse: Excuse, seen?: string): void {
+    if (excuse.effect === 'undecided') {
+      const undecided = seen === undefined ? excuse.cause : `${excuse.cause}: ${seen}`;
+      if (this.acceptsGap(undecided)) return;
+      this.open ??= { undecided, remedy: excuse.remedy };
+    }
     this.excused.set(excuse, (this.excused.get(excuse) ?? 0) + 1);
-    if (excuse.effect === 'undecided')
-      this.open ??= {
-        undecided: seen === undefined ? excuse.cause : `${excuse.cause}: ${seen}`,
-        remedy: excuse.remedy,
-      };
   }
 
   /** See `Reporter.beginExemption`. */
@@ -74,7 +78,13 @@ export class PropertyTally implements Counter {
 
   /** See `Reporter.undecided`. */
   leaveUndecided(reason: string): void {
-    this.open ??= { undecided: reason };
+    if (!this.acceptsGap(reason)) this.open ??= { undecided: reason };
+  }
+
+  private acceptsGap(reason: string): boolean {
+    const outcome = this.recordGap(reason);
+    if (outcome === 'first') this.acceptFailure();
+    return outcome !== 'not-accepted';
   }
 
   result(isViolated: boolean, now: Micros): PropertyResult {

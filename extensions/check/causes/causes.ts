@@ -2,13 +2,13 @@ import { resolve } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { exactStack } from '../../programs/api/simulation.ts';
 import type { Defect } from '../experiments/verdict/defect.ts';
-import { shownId } from '../experiments/verdict/finding.ts';
+import { crashCause, shownId } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import { SourceFunctions } from './source-functions.ts';
 
 /** The cause of a finding, which the findings of several routes may share. */
 export interface Cause extends Pick<Defect, 'mechanism' | 'tables'> {
-  /** The name of the function, or else that of the route. For a crash, it is the error in parentheses. */
+  /** The name of the function, or else that of the route. For a crash, it is what follows that word in its entry. */
   readonly name: string;
   /** The file of the function, from the project's folder. It is empty if `name` is not that of a function. */
   readonly file: string;
@@ -66,7 +66,9 @@ export class Causes {
     const location = line === undefined ? null : relativePath(directory, line);
     if (typeof common?.name === 'string')
       return { mechanism, tables, name: common.name, file: relativePath(directory, common.file), location };
-    const id = shownId(finding).slice(finding.kind.length + 1);
+    const id = (finding.kind === 'crash' ? crashCause(finding) : shownId(finding)).slice(
+      finding.kind.length + 1,
+    );
     const name =
       id.startsWith('middleware (') || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;
     return { mechanism, tables, name: route ?? name, file: '', location };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkVerdict } from '../check-report.ts';
+import { checkVerdict, unusedEntries, wideEntries } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from './testing/check-in-memory.ts';
 import type { Tests } from './testing/check-in-memory.ts';
@@ -150,6 +150,34 @@ describe('the findings', () => {
         ids: ['half-done POST /move'],
         partlyChecked: [],
       });
+    }),
+  );
+
+  it(
+    'include a crash in a new route, although one with the same error is accepted',
+    inVirtualTime(async () => {
+      const routes = { fragile: ROUTES['fragile'], brittle: ROUTES['fragile'] };
+      const checkWith = (accept: string[], ...lines: string[]) =>
+        check(sending(...lines), { accepted: { ...NOTHING_ACCEPTED, accept } }, { routes });
+      const entries = (await checkWith([], 'POST /fragile')).findings.flatMap(({ causeIds }) => causeIds);
+
+      expect((await checkWith(entries, 'POST /fragile', 'POST /brittle')).findings).toMatchObject([
+        { causeIds: ['crash in POST /brittle (broken)'] },
+      ]);
+    }),
+  );
+
+  it(
+    'leave the check incomplete if an entry names a crash only by its error, and name unused entries',
+    inVirtualTime(async () => {
+      const accept = ['crash (broken)', 'race POST /gone (likes)'];
+      const report = await check(sending('POST /fragile'), { accepted: { ...NOTHING_ACCEPTED, accept } });
+
+      expect(checkVerdict(report).outcome).toBe('incomplete');
+      expect(wideEntries(report)).toEqual([
+        { entry: accept[0], causeIds: ['crash in POST /fragile (broken)'] },
+      ]);
+      expect(unusedEntries(report)).toEqual([accept[1]]);
     }),
   );
 

@@ -113,9 +113,10 @@ async function runPasses(
   const cutShort = isStopped() ? undefined : passes.whyCutShort;
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
   const gaps = passes.stalls.length > 0 ? [STALLS] : [];
+  const leftOut = describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile);
   const unproven = [
     ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
-    ...describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile).omissions,
+    ...leftOut.omissions,
   ];
   // Tests that fail may have left out any route, and a view cannot name everything that they have lacked.
   const hasFailed = passes.hasAlwaysFailed && cutShort === undefined && !isStopped();
@@ -135,6 +136,7 @@ async function runPasses(
     ...(passes.hasChangedOriginal && { hasChangedOriginal: true }),
     ...findingsOf(explorer, request),
     ...results,
+    usedEntries: [...(results.usedEntries ?? []), ...leftOut.usedEntries],
     ...(changes !== null && { changes: changes.report(routes) }),
     uninterruptedRoutes: explorer.uninterrupted.routes,
     unracedPairs: isStopped() ? [] : explorer.unracedPairs,

@@ -7,6 +7,7 @@ import { mechanismOf } from './finding-lines.ts';
 export function checkDocument(report: CheckReport): object {
   const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables, notes } =
     report;
+  const acceptable = [...new Set(checkVerdict(report).undecided.flatMap(({ entry }) => entry ?? []))];
   const excused = excusedFindings(report);
   return {
     schema: 1,
@@ -30,6 +31,8 @@ export function checkDocument(report: CheckReport): object {
     accepted: report.accepted,
     ...(excused.length > 0 && { excused }),
     covered: report.covered,
+    ...(acceptable.length > 0 && { acceptable }),
+    ...(report.unusedEntries?.[0] !== undefined && { unusedEntries: report.unusedEntries }),
     unproven: report.unproven,
     checkedRoutes,
     unchecked,

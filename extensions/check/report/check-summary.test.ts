@@ -159,17 +159,13 @@ const GAP = { route: 'PUT /a', reason: 'a reason' };
 
 it.each<Partial<CheckReport>>([
   { untestedRoutes: ['PUT /a'] },
+  { unchecked: [{ route: 'PUT /a', reason: 'none of its requests succeeded (401)' }] },
   { possibleLimits: [GAP] },
   { uninterruptedRoutes: [GAP] },
   { unracedPairs: [{ routes: ['PUT /a', 'PUT /b'], reason: 'a reason' }] },
 ])('is incomplete with %j, unless the accept file allows that', (gap) => {
-  const isComplete = (...accept: string[]) => {
-    const { waivedRoutes } = new Results(
-      { accept, ignore: [], prefix: null, requiresComplete: false },
-      '.',
-    ).report('');
-    return checkVerdict(reportOf({ 'PUT /b': RAN }, { ...gap, waivedRoutes })).isComplete;
-  };
+  const isComplete = (...accept: string[]) =>
+    checkVerdict(reportOf({ 'PUT /b': RAN }, { ...gap, accept })).isComplete;
   const entries = ['race PUT /a', 'unchecked PUT /c', 'unchecked PUT /a', 'unchecked *'];
   expect(entries.filter((entry) => isComplete(entry))).toEqual(['unchecked PUT /a', 'unchecked *']);
 });
@@ -177,4 +173,18 @@ it.each<Partial<CheckReport>>([
 it('is incomplete if a request has called a host that the simulation lacks', () => {
   const missingHosts = [{ host: 'api.test', port: 443 }];
   expect(checkVerdict(reportOf({ 'PUT /a': RAN }, { missingHosts })).isComplete).toBe(false);
+});
+
+it('prints an entry for each reason of a route, so that an accepted one hides no other', () => {
+  const entriesWith = (...accept: string[]) => {
+    const results = new Results({ accept, ignore: [], prefix: null, requiresComplete: false }, '.');
+    for (const reason of ['it is slow', 'it writes late']) results.skip('PUT /a', reason);
+    const { unchecked } = results.report('');
+    return summaryOf(reportOf({ 'PUT /b': RAN }, { unchecked, accept })).match(/(?<=failure: ")[^"]*/g);
+  };
+  const [slow, late] = ['unchecked PUT /a, it is slow', 'unchecked PUT /a, it writes late'];
+
+  expect(entriesWith()).toEqual([slow]);
+  expect(entriesWith(slow)).toEqual([late]);
+  expect(entriesWith(slow, late)).toBeNull();
 });

@@ -6,16 +6,17 @@ import {
   OUT_OF_EXPERIMENTS,
   OUT_OF_TIME,
   checkVerdict,
-  UNCHECKED,
   doubtfulFindings,
   doubtfulTables,
-  routesWithOpenGaps,
+  entriesOfGap,
   gapsOf,
+  wideEntries,
 } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
 import { nodeFor } from '../../programs/api/simulation.ts';
 import { groupFindings } from './finding-groups.ts';
 import { findingLines, table } from './finding-lines.ts';
+import { entryLiteral } from '../../../reports/text/accepted-texts.ts';
 import { outcomeLabel } from '../../../reports/verdict/verdict-texts.ts';
 
 const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
@@ -28,6 +29,9 @@ const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
 
 /** The maximum number of reasons for unchecked routes that the summary lists without `--verbose`. */
 const MAX_UNCHECKED = 8;
+
+/** Likewise, for the entries that would accept gaps. */
+const MAX_ENTRIES = 3;
 
 /** The option that raises the budget for which a reason stands. */
 const BUDGET_OPTIONS: Readonly<Record<string, string>> = {
@@ -51,8 +55,8 @@ function whyVacuous({ unchecked, cutShort }: CheckReport): string {
 /** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
   const { checkedRoutes, unchecked, probes } = report;
+  if (checkVerdict(report).isComplete) return ` in ${formatCount(checkedRoutes.length, 'route')}`;
   const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
-  if (checkVerdict(report).isComplete) return ` in ${routes}`;
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
   return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
 }
@@ -106,12 +110,14 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
     unracedPairs = [],
     probes,
   } = report;
+  const isOpen = (gap: UncheckedRoute): boolean =>
+    !entriesOfGap(gap).some((entry) => report.accept?.includes(entry));
   const marked = (routes: readonly UncheckedRoute[], suffix: string): Omission[] =>
     routes.map(({ route, reason }) => ({ name: route + suffix, reason }));
   const routes = [
-    ...marked(unchecked, ''),
+    ...marked(unchecked.filter(isOpen), ''),
     ...marked(
-      partlyChecked.filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)),
+      partlyChecked.filter(isOpen).filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)),
       ' (in part)',
     ),
     ...marked(possibleLimits, ' (if it has a limit)'),
@@ -172,7 +178,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':
-      return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
+      return `${paint.bold(outcomeLabel(outcome, paint))}  ${whyVacuous(report)}`;
     case 'incomplete':
     case 'passed':
       return `${paint.bold(outcomeLabel(outcome, paint))}  no new major finding${extent}`;
@@ -182,27 +188,58 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
 /** What only the user can decide, each with its declaration. */
 function undecidedLines(report: CheckReport): string[] {
   const { acceptFile } = report;
-  const [route] = routesWithOpenGaps(report);
   return [
-    ...doubtfulTables(report).map(
-      (name) =>
-        `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
-    ),
+    ...doubtfulTables(report)
+      .filter((name) => checkVerdict(report).undecided.some(({ id }) => id === name))
+      .map(
+        (name) =>
+          `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
+      ),
     ...doubtfulFindings(report).map(
       (finding) =>
         `${shownId(finding)}: ${finding.cause ?? 'a minor finding that clients would notice'} (--verbose). If it is harmless, list this id under accept in ${acceptFile}`,
     ),
-    ...(route === undefined
-      ? []
-      : [
-          `some routes, pairs, limits or faults were not checked. To allow that, list '${UNCHECKED}${route}' or '${UNCHECKED}*' under accept in ${acceptFile}`,
-        ]),
+    ...wideEntries(report).map(
+      ({ entry, causeIds }) =>
+        `the entry '${entry}' would also accept a new crash with that error. Replace it in ${acceptFile} with: ${causeIds.join('; ')}`,
+    ),
+  ];
+}
+
+/** The entries that would accept the gaps of a check. */
+function entryLines(report: CheckReport, isVerbose: boolean): string[] {
+  const entries = [...new Set(checkVerdict(report).undecided.flatMap(({ entry }) => entry ?? []))];
+  const listed = isVerbose ? entries : entries.slice(0, MAX_ENTRIES);
+  if (entries.length === 0) return [];
+  return [
+    `to accept a gap, add its entry with a reason under accept in ${report.acceptFile}:`,
+    ...listed.map((entry) => `- ${entryLiteral(entry)}`),
+    ...(listed.length < entries.length
+      ? [`${formatCount(entries.length - listed.length, 'more entry', 'more entries')} (--verbose)`]
+      : []),
+  ];
+}
+
+/** What the accept file has set aside, what `--accept` has added to it, and what it no longer needs. */
+function acceptedLines(report: CheckReport): string[] {
+  const { accepted, covered, acceptFile, addedEntries = [], unusedEntries = [] } = report;
+  const gaps = new Set(checkVerdict(report).accepted.map(({ entry }) => entry));
+  return [
+    ...(accepted.length === 0 ? [] : [`${formatCount(accepted.length, 'finding')} in ${acceptFile}`]),
+    ...addedEntries.map((entry) => `added: ${entry}`),
+    ...covered
+      .filter((each) => !wideEntries(report).includes(each))
+      .map(({ entry, causeIds }) => `the id ${entry} has covered: ${causeIds.join('; ')}`),
+    ...[...gaps].map((entry) => `the gap '${entry}'`),
+    ...unusedEntries.map(
+      (entry) => `'${entry}' has matched nothing. If it is fixed, remove it from ${acceptFile}`,
+    ),
   ];
 }
 
 /** Formats the findings, followed by the heading and by what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
-  const { findings, minor, accepted, unproven, shard, logTables, acceptFile, untestedRoutes = [] } = report;
+  const { findings, minor, unproven, shard, logTables, acceptFile, untestedRoutes = [] } = report;
   const named = (name: string, texts: readonly string[]): string[][] =>
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
@@ -232,17 +269,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
               : [`taken for logs, because no request reads them: ${logTables.join(', ')}`]),
           ],
     ),
-    ...named(
-      'accepted',
-      accepted.length === 0
-        ? []
-        : [
-            `${formatCount(accepted.length, 'finding')} in ${acceptFile}`,
-            ...report.covered.map(
-              ({ entry, causeIds }) => `the id ${entry} has covered: ${causeIds.join('; ')}`,
-            ),
-          ],
-    ),
+    ...named('accepted', acceptedLines(report)),
     ...named('undecided', undecidedLines(report)),
     ...named(
       'unproven',
@@ -265,6 +292,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ),
     ...named('not checked', notCheckedLines(report, isVerbose)),
     ...named('missing host', missingHostLines(report)),
+    ...named('accept', entryLines(report, isVerbose)),
     ...named('not compared', notComparedLines(report)),
     ...named(
       'next',

@@ -135,6 +135,11 @@ it('summarizes only the parts that a report has', () => {
                     PUT /b (in part): a rate limit
                     3 combinations, the least promising: raise --experiments
                     a note
+      accept        to accept a gap, add its entry with a reason under accept in check.yaml:
+                    - { failure: "unchecked PUT /x, it fails", reason: "" }
+                    - { failure: "unchecked PUT /y, it fails", reason: "" }
+                    - { failure: "unchecked PUT /b, a rate limit", reason: "" }
+                    1 more entry (--verbose)
       not compared  tables that change without requests: jobs
       next          fix them, or add their causes to check.yaml with --accept"
   `);
@@ -145,7 +150,7 @@ it('summarizes only the parts that a report has', () => {
 it('shows all calls, minor findings, routes and reasons only with --verbose', () => {
   const more = [...'1234567'].map((digit) => ({ route: `PUT /${digit}`, reason: `reason ${digit}` }));
   const report = { ...FULL, unchecked: [...FULL.unchecked, ...more] };
-  const details = ['select 1', 'PUT /e', 'PUT /y', 'a rate limit'];
+  const details = ['select 1', 'PUT /e', 'PUT /y:', 'a rate limit'];
   const shown = (isVerbose: boolean): string[] =>
     [...details, ' 1 more reason'].filter((text) => summaryOf(report, isVerbose).includes(text));
   expect({ brief: shown(false), verbose: shown(true) }).toEqual({
@@ -166,7 +171,7 @@ it.each<[string, string, string, Partial<CheckReport>]>([
   ['violated', 'skipped', 'FAILED', { findings: [RACE], isInterrupted: true }],
   ['interrupted', 'error', 'INTERRUPTED', { isInterrupted: true }],
   ['vacuous', 'error', 'no request changes data', NOTHING],
-  ['vacuous', 'error', 'NOTHING CHECKED', { ...NOTHING, shard, probes: { done: 0, skipped: 1, left: 1 } }],
+  ['vacuous', 'error', 'VACUOUS', { ...NOTHING, shard, probes: { done: 0, skipped: 1, left: 1 } }],
   ['vacuous', 'error', 'did not run to their end', { ...NOTHING, cutShort: 'they hung' }],
   ['vacuous', 'error', 'no route that changes data', { ...NOTHING, unchecked: FULL.unchecked }],
   ['vacuous', 'error', 'raise --for', { ...NOTHING, unchecked: [{ route: 'PUT /a', reason: OUT_OF_TIME }] }],
@@ -206,7 +211,14 @@ it('has optional fields in its JSON only if they apply, and never credentials', 
   const added = (more: object = {}, less: object = {}): string[] =>
     Object.keys(more).filter((key) => !(key in less));
   const [finding] = full.findings;
-  expect(added(full, checkDocument(PASSED))).toEqual(['shard', 'testRun', 'cutShort', 'warnings', 'excused']);
+  expect(added(full, checkDocument(PASSED))).toEqual([
+    'shard',
+    'testRun',
+    'cutShort',
+    'warnings',
+    'excused',
+    'acceptable',
+  ]);
   expect(added(finding, full.minor[0])).toEqual(['alias', 'causeIds', 'location', 'repeat']);
   expect(added(finding.calls[3], finding.calls[0])).toEqual(['handler']);
   expect(finding.requests).toEqual([{ route: 'PUT /a', method: 'PUT', path: '/a', body: '' }]);

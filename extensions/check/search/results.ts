@@ -1,12 +1,12 @@
 import type { PlannedProbe } from '../experiments/plan/plan-probes.ts';
 import type { Probe, ProbeEnd, Subject } from '../experiments/probes/probe.ts';
 import { plainTableName } from '../../programs/api/calls.ts';
-import { isListed, shownId, signatureOf } from '../experiments/verdict/finding.ts';
+import { crashCause, isListed, shownId, signatureOf } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { Accepted } from '../accept-file.ts';
 import { Causes, causeId, widened } from '../causes/causes.ts';
 import type { Cause } from '../causes/causes.ts';
-import { UNCHECKED } from '../check-report.ts';
+import { entriesOfGap } from '../check-report.ts';
 import type { CheckReport, MajorFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
 import { routesOf } from '../shard.ts';
 import { Limits } from './limits.ts';
@@ -27,7 +27,8 @@ export type ReportedResults = Pick<
   | 'partlyChecked'
   | 'possibleLimits'
   | 'minor'
-  | 'waivedRoutes'
+  | 'accept'
+  | 'usedEntries'
   | 'accepted'
   | 'covered'
   | 'probes'
@@ -73,10 +74,9 @@ export class Results {
   /** The routes for which a probe has run to its end. */
   private readonly checked = new Set<string>();
   /**
-   * The first reason why something was not checked, by route. A route that is also in `checked` is reported
-   * as partly checked.
+   * The reasons why something was not checked, by route. A route that is also in `checked` is reported as partly checked.
    */
-  private readonly gaps = new Map<string, string>();
+  private readonly gaps = new Map<string, Set<string>>();
   private done = 0;
   private skipped = 0;
 
@@ -130,7 +130,7 @@ export class Results {
 
   /** Notes why a route, or some of its requests, cannot be checked. */
   skip(route: string, reason: string): void {
-    if (!this.gaps.has(route)) this.gaps.set(route, reason);
+    this.gaps.getOrInsert(route, new Set()).add(reason);
   }
 
   /** Notes a probe that has to run for the check to be complete. */
@@ -191,11 +191,18 @@ export class Results {
   /** Returns the results for a report. `whyLeft` is the reason for the probes that have not run, such as `the time ran out`. */
   report(whyLeft: string): ReportedResults {
     const { accept, ignore, requiresComplete } = this.accepted;
-    const gaps = new Map(this.gaps);
-    for (const { probe } of this.waiting)
-      for (const route of routesOf(probe)) if (!gaps.has(route)) gaps.set(route, whyLeft);
+    // A route is reported with its first reason, but an accepted one hides no other.
+    const gaps = new Map<string, string>();
+    const hasOpenGap = (route: string): boolean => {
+      const reason = gaps.get(route);
+      return reason !== undefined && !entriesOfGap({ route, reason }).some((entry) => accept.includes(entry));
+    };
+    const addGap = (route: string, reason: string): void =>
+      void (hasOpenGap(route) || gaps.set(route, reason));
+    for (const [route, reasons] of this.gaps) for (const reason of reasons) addGap(route, reason);
+    for (const { probe } of this.waiting) for (const route of routesOf(probe)) addGap(route, whyLeft);
     // A route with another gap may have a pair of requests that would have competed.
-    const limits = this.limits.untested.filter(({ route }) => this.checked.has(route) && !gaps.has(route));
+    const limits = this.limits.untested.filter(({ route }) => this.checked.has(route) && !hasOpenGap(route));
     for (const { route, reason, isCertain } of limits) if (isCertain) gaps.set(route, reason);
     const routes: readonly UncheckedRoute[] = [...gaps]
       .map(([route, reason]) => ({ route, reason }))
@@ -207,7 +214,8 @@ export class Results {
     );
     const covered = accept.map((entry) => {
       const listed = this.majorCandidates.filter(
-        ({ finding }) => finding.kind !== 'crash' && isListed(finding, [entry]),
+        ({ finding }) =>
+          isListed(finding, [entry]) && !(finding.kind === 'crash' && crashCause(finding) === entry),
       );
       const causes = listed.map(({ finding }) => this.causes.of(finding));
       return { entry, causeIds: [...new Set(causes.map((cause) => causeId(widened(cause, causes))))] };
@@ -216,15 +224,16 @@ export class Results {
       checkedRoutes: [...this.checked].sort(),
       unchecked: routes.filter(({ route }) => !this.checked.has(route)),
       partlyChecked: routes.filter(({ route }) => this.checked.has(route)),
-      possibleLimits: limits.flatMap(({ route, reason }) => (gaps.has(route) ? [] : { route, reason })),
+      possibleLimits: limits.flatMap(({ route, reason }) =>
+        hasOpenGap(route) || gaps.get(route) === reason ? [] : { route, reason },
+      ),
       minor: groups.flatMap(([worst, ...others]) =>
         worst.finding.harm === 0 && isNew(worst)
           ? reported([worst, ...others].find(({ finding }) => finding.isDoubtful) ?? worst)
           : [],
       ),
-      waivedRoutes: accept.flatMap((entry) =>
-        entry.startsWith(UNCHECKED) ? entry.slice(UNCHECKED.length) : [],
-      ),
+      accept,
+      usedEntries: accept.filter((entry) => this.isUsed(entry)),
       accepted: [...new Set(accepted.flat().map(({ finding }) => finding.id))].sort(),
       covered: covered.filter(({ causeIds }) => causeIds.length > 0),
       probes: { done: this.done, skipped: this.skipped, left: this.waiting.size },
@@ -256,6 +265,25 @@ export class Results {
         !listed.has(keyOf(candidate)) && (finding.harm === 0 || !this.causes.isAccepted(finding, accept))
       );
     };
+  }
+
+  /** Whether an entry of `check.yaml` matches a finding or a gap, alone or together with others. */
+  private isUsed(entry: string): boolean {
+    const { accept } = this.accepted;
+    const others = accept.filter((each) => each !== entry);
+    const covers = (finding: CheckFinding, entries: readonly string[]): boolean =>
+      this.causes.isAccepted(finding, entries);
+    return (
+      this.candidates().some(
+        ({ finding }) =>
+          isListed(finding, [entry]) ||
+          covers(finding, [entry]) ||
+          (covers(finding, accept) && !covers(finding, others)),
+      ) ||
+      [...this.gaps].some(([route, reasons]) =>
+        [...reasons].some((reason) => entriesOfGap({ route, reason }).includes(entry)),
+      )
+    );
   }
 
   private isLog(table: string): boolean {

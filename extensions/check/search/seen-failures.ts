@@ -1,9 +1,7 @@
+import { UNDER_ACCEPT, UNPROVEN } from '../check-report.ts';
 import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
 import { crashId } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
-
-/** With the name of a failure after it, this entry of the accept file allows that it cannot be reproduced. */
-const UNPROVEN = 'unproven ';
 
 const violationName = (property: string): string => `violation (${property})`;
 
@@ -39,7 +37,7 @@ export class SeenFailures {
       )
       .map(
         ([name, text]) =>
-          `${text}, but no experiment has reproduced that. If it is only because Lockstep restores the data and not the service's memory, list '${UNPROVEN}${name}' under accept in ${acceptFile}`,
+          `${text}, but no experiment has reproduced that. If it is only because Lockstep restores the data and not the service's memory, list '${UNPROVEN}${name}'${UNDER_ACCEPT}${acceptFile}`,
       )
       .sort();
   }

@@ -1,6 +1,7 @@
 import type {
   Finding,
   Monitor,
+  NodeIndex,
   ObligationResult,
   ProcessTypes,
   RunObserver,
@@ -47,15 +48,21 @@ export function refusalMonitor(
 ): Monitor<ProcessTypes> {
   return {
     onNote(node, observed) {
-      const note = observed as RefusalNote | null | undefined;
-      if (note === null || note === undefined || !KINDS.has(note.kind)) return;
-      const name = view.name(node);
-      const [event, hint] = describe(note);
-      const text = `${name} ${event}`;
-      if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return;
-      findings.set(text, { kind: note.kind, subjects: [name], text, remedy: hint });
+      const finding = refusalIn(view, node, observed);
+      if (finding !== null && (observed as CommandNote).isProbe !== true) findings.set(finding.text, finding);
     },
   };
+}
+
+/** Returns what a note says that a program has lacked, unless the program tolerates that. */
+export function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unknown): Finding | null {
+  const note = observed as RefusalNote | null | undefined;
+  if (note === null || note === undefined || !KINDS.has(note.kind)) return null;
+  const name = view.name(node);
+  const [event, hint] = describe(note);
+  const text = `${name} ${event}`;
+  if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return null;
+  return { kind: note.kind, subjects: [name], text, remedy: hint };
 }
 
 /**

@@ -1,9 +1,8 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
-import type { HttpResponse } from '../runtime/requests/request-types.ts';
 import { FaultAftermath } from './ready-made/fault-aftermath.ts';
 import { NO_SERVER_ERRORS } from './ready-made/no-server-errors.ts';
-import { trackOperations } from './ready-made/operations.ts';
+import { serverStatusOf, trackOperations } from './ready-made/operations.ts';
 
 /** A request that has waited this long during a fault has probably met a timeout. */
 const MIN_TIMEOUT = SECOND;
@@ -23,7 +22,7 @@ export function coincidentErrors(): RunObserver<ProcessTypes> {
           parts: [faults],
           onFault: () => void (hasFault = true),
           ...trackOperations(view, (operation) => () => {
-            const { status = 0 } = Object(operation.response) as HttpResponse;
+            const status = serverStatusOf(operation) ?? 0;
             const { requestedAt } = operation;
             if (status < 500 || !hasFault || isFound || faults.hasSeenFailure(operation)) return;
             isFound = view.now - requestedAt < MIN_TIMEOUT || faults.endFor(operation) < requestedAt;

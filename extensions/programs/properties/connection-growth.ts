@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/index.ts';
-import type { ObligationResult, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import type { Micros, ObligationResult, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { Connection } from '../os/tcp/connection.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
@@ -46,11 +46,16 @@ function idleConnections(view: WorldView<ProcessTypes>, program: RunningProgram)
 }
 
 function growthsOf(connections: readonly Connection[]): number {
-  let [growths, usedAt] = [-1, -Infinity];
-  for (const each of connections.toSorted((a, b) => a.usedAt - b.usedAt)) {
-    if (each.openedAt < usedAt + MIN_QUIET) continue;
+  let [growths, quietFrom] = [-1, -Infinity];
+  for (const each of connections.toSorted((a, b) => idleFrom(a) - idleFrom(b))) {
+    if (each.openedAt < quietFrom + MIN_QUIET) continue;
     growths += 1;
-    ({ usedAt } = each);
+    quietFrom = idleFrom(each);
   }
   return growths;
+}
+
+/** A connection is in use until its last response has arrived. */
+function idleFrom({ usedAt, receivedAt }: Connection): Micros {
+  return Math.max(usedAt, receivedAt);
 }

@@ -11,6 +11,7 @@ import {
   AFTER_A_FAULT,
   LONG_AFTER_FAULTS,
   NEVER_READY,
+  NOT_SIMULATED,
   NOT_READY,
   noServerErrors,
 } from './ready-made/no-server-errors.ts';
@@ -110,6 +111,18 @@ testExcuse(NEVER_READY, {
   alone: () => withResponses(503, 503).end(),
   withBug: () => withResponses(503, 500).end(),
 });
+
+/** A request gets a 500, and the command git is missing either during it or before it. */
+function withoutGit(isDuringRequest: boolean): MockWorld {
+  const world = new MockWorld(noServerErrors());
+  const lack = () => world.note(DB, { kind: 'command-missing', command: 'git', isProbe: true });
+  if (!isDuringRequest) lack();
+  const respond = world.request(ANN, { url: '/version' });
+  if (isDuringRequest) lack();
+  return respond({ status: 500 }).end();
+}
+
+testExcuse(NOT_SIMULATED, { alone: () => withoutGit(true), withBug: () => withoutGit(false) });
 
 /** The final reads of ann and bob get these results, while db fails to read that key. */
 function withUnreadableNode(ofAnn: number, ofBob: number): MockWorld {

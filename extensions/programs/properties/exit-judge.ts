@@ -11,6 +11,7 @@ import type {
 import { NO_CRASH } from '../../../sim/checks/property/built-in.ts';
 import type { SyncNote } from '../os/disk/files.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { isSegment } from '../os/tcp/segment.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
@@ -23,6 +24,7 @@ import {
   isTolerated,
   parseLoggedError,
 } from '../runtime/tolerated-errors.ts';
+import type { ToleratedErrors } from '../runtime/tolerated-errors.ts';
 import type { Contacts } from './contacts.ts';
 import { DisturbedShutdowns } from './disturbed-shutdowns.ts';
 
@@ -65,6 +67,8 @@ export class ExitJudge implements Monitor<ProcessTypes> {
   private readonly logged = new Map<NodeIndex, LoggedError[]>();
   /** When each node's disk has last failed a sync, since its program started. */
   private readonly failedSyncs = new Map<NodeIndex, Micros>();
+  /** When each node has last received data from a client. */
+  private readonly requestedAt = new Map<NodeIndex, Micros>();
   /** The nodes whose programs have failed to reach a server. */
   private readonly unreached = new Set<NodeIndex>();
   /** For each node, a failed start that neither a fault nor an unreachable server explains. */
@@ -92,6 +96,11 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     else if (note?.kind === 'log' && note.level === 'error') this.recordError(node, readableLine(note.text));
   }
 
+  onDeliver(_from: NodeIndex, to: NodeIndex, payload: unknown): void {
+    if (isSegment(payload) && payload.kind === 'data' && payload.to === 'server')
+      this.requestedAt.set(to, this.view.now);
+  }
+
   onFault(): void {
     this.hasFault = true;
   }
@@ -109,7 +118,8 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const { signalledAt } = program.termination;
     const shutdown = signalledAt === null ? Infinity : view.localClock(node) - signalledAt;
     const recent = (this.logged.get(node) ?? []).filter(
-      ({ at }) => view.now - at <= Math.min(MAX_LOG_AGE, shutdown),
+      (each) =>
+        view.now - each.at <= Math.min(MAX_LOG_AGE, shutdown) && !this.isRoutine(node, each, tolerate),
     );
     const logged = recent.at(-1)?.text ?? null;
     const bugAt = recent.findLastIndex(
@@ -151,6 +161,17 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     const reason = 'because one failed although there was no fault, and no server was unreachable';
     const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
     this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
+  }
+
+  /**
+   * Whether a tolerated line is mere noise, which explains no exit: the program has gone on taking requests, and has either
+   * logged it repeatedly, or met no trouble that it could report.
+   */
+  private isRoutine(node: NodeIndex, line: LoggedError, tolerate: ToleratedErrors = []): boolean {
+    const hasGoneOn = (this.requestedAt.get(node) ?? -Infinity) > line.at + SECOND;
+    if (!hasGoneOn || !isTolerated(line.text, tolerate)) return false;
+    const isRepeated = this.logged.get(node)?.some((other) => other !== line && other.text === line.text);
+    return isRepeated === true || (!this.hasFault && !this.unreached.has(node));
   }
 
   private recordError(node: NodeIndex, text: string): void {

@@ -38,7 +38,15 @@ export function programObserver(): RunObserver<ProcessTypes> {
       const findings = found.flatMap((each) => each.findings ?? []);
       // A seed gets one second run, and suspected restarts take precedence.
       const [ends, tried, errors, restarts] = found;
-      return { ...ends, ...tried, ...errors, ...restarts, ...(findings.length > 0 && { findings }) };
+      const { counts } = found.find((each) => each.counts?.effectiveFaults !== undefined) ?? {};
+      return {
+        ...ends,
+        ...tried,
+        ...errors,
+        ...restarts,
+        ...(counts && { counts }),
+        ...(findings.length > 0 && { findings }),
+      };
     },
   };
 }

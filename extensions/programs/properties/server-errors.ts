@@ -33,11 +33,15 @@ export function serverErrors(): RunObserver<ProcessTypes> {
   /** What the server had logged when a server error arrived, by the event of its request. */
   const reasons = new Map<number, string | undefined>();
   const record = ({ response, requestEvent, requestedAt }: Operation): void => {
-    const { status = 0, method = '', url = '' } = Object(response) as HttpResponse;
+    const { status, error = '', method = '', url = '' } = Object(response) as HttpResponse;
     const reason = reasons.get(requestEvent);
     times += 1;
     if (example === null || (example.reason === undefined && reason !== undefined))
-      example = { response: `${method} ${url} returned status ${status}`, reason, at: requestedAt };
+      example = {
+        response: status === undefined ? error : `${method} ${url} returned status ${status}`,
+        reason,
+        at: requestedAt,
+      };
   };
   const ignore = (): void => {};
   return {

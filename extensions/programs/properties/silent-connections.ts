@@ -204,8 +204,11 @@ export function silentConnections(): RunObserver<ProcessTypes> {
         return {};
       },
     ],
-    findings: ({ violation }) =>
-      violation === null && monitor?.warnings[0] ? { findings: monitor.warnings } : {},
+    findings: ({ violation, counts }) => ({
+      ...(violation === null && monitor?.warnings[0] && { findings: monitor.warnings }),
+      ...(monitor &&
+        'blackhole' in counts.faults && { counts: { effectiveFaults: { blackhole: monitor.silenced } } }),
+    }),
   };
 }
 
@@ -231,6 +234,11 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     this.view = view;
     this.report = report;
     this.isNamed = isNamed;
+  }
+
+  /** The number of connections that have gone silent. A fault silences none if its node ends before it has one. */
+  get silenced(): number {
+    return this.silent.length;
   }
 
   get outlastsFaults(): boolean {

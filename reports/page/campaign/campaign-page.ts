@@ -22,7 +22,7 @@ import { formatExpectedService } from '../../text/expected-service.ts';
 import { formatActivity, formatDurations, formatMissedFeatures } from '../../text/totals.ts';
 import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
-import { formatUndecided } from '../../verdict/verdict-texts.ts';
+import { formatObserved, formatUndecided } from '../../verdict/verdict-texts.ts';
 
 /** A seed and how long its run took. */
 export interface SlowSeed {
@@ -119,6 +119,7 @@ function missingEvidence(summary: CampaignSummary): string[] {
   return [
     ...summary.vacuous.map((reason) => `Nothing was tested: ${reason}`),
     ...(idle.length === 0 ? [] : [`Required, but never exercised: ${idle.join(', ')}`]),
+    ...formatObserved(verdict).map((text, at) => (at === 0 ? `Observed: ${text}` : text)),
     ...formatUndecided(verdict).map((text, at) => (at === 0 ? `Undecided: ${text}` : text)),
   ];
 }

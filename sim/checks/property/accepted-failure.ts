@@ -1,16 +1,17 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import { closestMatch } from '../../primitives/values/closest-match.ts';
+import { isClaimId } from './claim-id.ts';
 import { defineExcuse } from './excuse.ts';
 
 /**
- * A known kind of failure that is counted, and does not fail a run.
+ * A known kind of failure, or a known gap, that is counted and does not affect the verdict.
  *
  * ```ts
  * const known: AcceptedFailure = { failure: 'one-holder | all | any# holds it too', reason: 'See ticket 12.' };
  * ```
  */
 export interface AcceptedFailure {
-  /** The signature of the failure, as its report shows it. */
+  /** The id of the failure or the gap, as its report shows it. */
   readonly failure: string;
   /** Why it is accepted. It must not be empty. */
   readonly reason: string;
@@ -37,9 +38,9 @@ const SIGNATURE = /^(\S.*?) \| .*? \| (.*)$/s;
 
 const COPY_IT = "copy the entry from the failure's report";
 
-/** Returns the id of the property that an accepted failure violates. */
-export function acceptedProperty({ failure }: AcceptedFailure): string {
-  return SIGNATURE.exec(failure)?.[1] ?? '';
+/** Returns the id of the property that an accepted failure violates, or '' for an entry that names no violation. */
+export function acceptedProperty({ failure }: Pick<AcceptedFailure, 'failure'>): string {
+  return isClaimId(failure) ? '' : (SIGNATURE.exec(failure)?.[1] ?? '');
 }
 
 /** Returns the first error in the option `accept`, which may come from untyped JavaScript, or null. */
@@ -52,17 +53,22 @@ export function validateAccept(accept: unknown): string | null {
     const { failure, reason, ...others } = entry as Readonly<Record<string, unknown>>;
     const [unknown] = Object.keys(others).sort();
     if (unknown !== undefined) return `${name} has no field '${unknown}'; available: failure, reason`;
-    const description = typeof failure === 'string' ? SIGNATURE.exec(failure)?.[2] : undefined;
+    const description = typeof failure === 'string' ? descriptionOf(failure) : undefined;
     if (typeof failure !== 'string' || description === undefined)
       return `${name}.failure must be the signature of a failure: ${COPY_IT}`;
     if (/\d/.test(description))
       return `${name}.failure can match no failure, because a signature has # for each number: ${COPY_IT}`;
     if (typeof reason !== 'string' || reason.trim() === '')
-      return `${name} needs a reason: say why this failure of ${acceptedProperty({ failure, reason: '' })} is accepted`;
+      return `${name} needs a reason: say why ${isClaimId(failure) ? 'this' : `this failure of ${acceptedProperty({ failure })}`} is accepted`;
     if (known.has(failure)) return `${name} repeats an earlier failure of the list`;
     known.add(failure);
   }
   return null;
+}
+
+/** Returns the part of an id whose numbers are all masked, or undefined if the text is no id. */
+function descriptionOf(failure: string): string | undefined {
+  return isClaimId(failure) ? '' : SIGNATURE.exec(failure)?.[2];
 }
 
 /** Returns the error for the first accepted failure whose property does not exist, or null. */
@@ -70,7 +76,7 @@ export function validateAcceptedProperties(
   accept: readonly AcceptedFailure[],
   ids: readonly string[],
 ): string | null {
-  const unknown = accept.map(acceptedProperty).find((id) => !ids.includes(id));
+  const unknown = accept.map(acceptedProperty).find((id) => id !== '' && !ids.includes(id));
   if (unknown === undefined) return null;
   const nearest = closestMatch(unknown, ids);
   return `there is no property '${unknown}'; ${nearest === null ? 'remove that entry' : `did you mean ${nearest}?`}`;

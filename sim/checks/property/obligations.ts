@@ -1,4 +1,5 @@
 import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import { formatDuration } from '../../primitives/clock/duration.ts';
 
 /** What the user has asked the runs to show, apart from the absence of violations. A trace's header stores it. */
@@ -52,7 +53,18 @@ export interface ObligationResult {
   readonly isWarning?: true;
   /** The id of the property that is undecided unless some run has met it, if any. */
   readonly property?: string;
+  /** Set if a run has shown something to be wrong, so that the verdict is a violation unless some run has met it. */
+  readonly isFailure?: true;
+  /** Set if it becomes a failure when a variant of its run confirms it. */
+  readonly suspicion?: Suspicion;
 }
+
+/** Something that looks like a failure, but that a correct system can do too. The `kind` names the run that tells. */
+export type Suspicion =
+  /** It is confirmed if that run never sees the obligation's subject, and sees `contrary` at `since` or later. See `RunFindings.lastSeen`. */
+  | { readonly kind: 'without-faults'; readonly contrary: string; readonly since: Micros }
+  /** It is confirmed if the run violates the obligation's property with this cause when it may wait for a recovery. */
+  | { readonly kind: 'prolonged'; readonly cause: string };
 
 /** Returns an obligation that no run can meet: a reason to doubt the result as a whole. */
 export function doubt(id: string, reason: string, remedy?: string): ObligationResult {

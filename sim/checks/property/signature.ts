@@ -94,7 +94,7 @@ const JSON_ERROR = new RegExp(
  * Normalizes a message: numbers and random identifiers become `#`, all durations look alike, and every list
  * is collapsed to one item.
  */
-function normalizeMessage(message: string): string {
+export function normalizeMessage(message: string): string {
   return message
     .replace(JSON_ERROR, 'no JSON')
     .replace(TOKEN, maskIfRandom)

@@ -11,6 +11,8 @@ export interface Audit {
   readonly watches?: readonly Watch<ProcessTypes>[];
   /** Returns the obligations, after the run has ended. `findings` are those of the run's other observers. */
   results(result: RunResult, findings: readonly Finding[]): readonly ObligationResult[];
+  /** See {@link RunFindings.lastSeen}. */
+  lastSeen?(): NonNullable<RunFindings['lastSeen']>;
 }
 
 /** Returns an audit whose results are known before the run. */
@@ -23,6 +25,7 @@ export function allAudits(audits: readonly Audit[]): Audit {
   return {
     watches: audits.flatMap(({ watches = [] }) => watches),
     results: (result, findings) => audits.flatMap((audit) => audit.results(result, findings)),
+    lastSeen: () => new Map(audits.flatMap((audit) => [...(audit.lastSeen?.() ?? [])])),
   };
 }
 
@@ -44,8 +47,10 @@ export function withAudit(found: RunFindings, audit: Audit, result: RunResult): 
       text: `${id} ${reason}`,
       ...(remedy !== undefined && { remedy }),
     }));
+  const lastSeen = audit.lastSeen?.();
   return {
     ...found,
+    ...(lastSeen !== undefined && lastSeen.size > 0 && { lastSeen }),
     ...(results.length > 0 && { obligations: [...obligations, ...results] }),
     ...(warnings.length > 0 && { findings: [...warnings, ...findings] }),
   };

@@ -90,6 +90,8 @@ export interface RunCounts {
   readonly recovery?: Recovery;
   /** What happened apart from faults. A kind that did not happen has no entry, or one with 0 times. */
   readonly activity?: readonly Activity[];
+  /** By kind of fault: how many have had an effect, if that is known. It replaces the number that was injected. */
+  readonly effectiveFaults?: Readonly<Record<string, number>>;
   /** Absent if the system cannot tell which requests it should have served. */
   readonly expectedService?: ExpectedService;
 }

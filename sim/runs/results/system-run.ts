@@ -108,6 +108,8 @@ export interface RunFindings {
   readonly attempts?: readonly Attempts[];
   /** The faults that may have hidden a bug, by repairing it or by excusing its errors. Set only if the run has passed. */
   readonly suspectedFaults?: OmittedFaults;
+  /** The last time at which the run has seen each thing that can confirm or refute another run's suspicion. */
+  readonly lastSeen?: ReadonlyMap<string, Micros>;
 }
 
 /** The starts and exits of one program in a run. */

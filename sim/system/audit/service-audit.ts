@@ -1,6 +1,6 @@
 import { formatResponse } from '../../consensus/story/format-response.ts';
 import type { ObligationResult } from '../../checks/property/obligations.ts';
-import { SERVED_REQUESTS } from '../../checks/property/obligations.ts';
+import { SERVED_REQUESTS, doubt } from '../../checks/property/obligations.ts';
 import type { Audit } from '../../runs/results/audit.ts';
 import { DEFAULT_RECOVERY } from '../definition/normal-definition.ts';
 import { RequestOutcomes } from './request-outcomes.ts';
@@ -41,13 +41,14 @@ export function serviceAudit(run: AuditedRun): Audit {
         return { parts: [watched.requests, watched.activity] };
       },
     ],
-    results() {
+    results({ counts }) {
       if (watched === undefined) return [];
       const { all } = watched.requests;
       const main = mainSource(run, all);
       const judged = all.filter(({ source }) => source === main);
       return [
         ...served(judged, all, run, watched.activity),
+        ...(Object.keys(counts.faults).length === 0 ? servedWithoutFaults(judged, run) : []),
         ...servedAfterRestarts(judged, watched.activity),
         ...activeAfterRestarts(watched.activity),
         ...(definition.responses === 'expected' ? stuckClients(judged, watched.activity, run) : []),
@@ -108,6 +109,18 @@ function served(
     judged.length >= MIN_IN_VAIN
     ? unmet(`all got the response ${example}, and changed nothing`, hint)
     : met;
+}
+
+/** No other run can vouch for one that serves nothing although it has no fault. */
+function servedWithoutFaults(
+  judged: readonly RequestOutcome[],
+  { system }: AuditedRun,
+): readonly ObligationResult[] {
+  const areAllUnserved =
+    judged.length >= MIN_IN_VAIN && judged.every(({ outcome }) => outcome === 'unserved');
+  return system.programs.length > 0 && areAllUnserved
+    ? [doubt(SERVED_REQUESTS, 'of which some run without faults has served none')]
+    : [];
 }
 
 function servedAfterRestarts(

@@ -10,6 +10,11 @@ export function missingListener(emitter: string): string {
   return `${emitter} emits an 'error' event that has no listener; try/catch does not help, so add .on('error', …) to it`;
 }
 
+/** Returns the name of the emitter in a description by {@link missingListener}, or undefined for any other. */
+export function emitterOf(mechanism: string): string | undefined {
+  return /^(\S+) emits an 'error' event/.exec(mechanism)?.[1];
+}
+
 /**
  * Describes how an uncaught error has ended a process. Node marks the error of an `error` event without a listener, by
  * a function that adds the emitter to its stack trace.

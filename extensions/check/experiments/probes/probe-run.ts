@@ -12,7 +12,7 @@ import { effectsOf, isIgnored } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { ExperimentPlan } from '../verdict/evaluate-failures.ts';
 import type { Evidence } from '../verdict/evidence.ts';
-import { DATA_KINDS, shownId, signatureOf } from '../verdict/finding.ts';
+import { DATA_KINDS, crashIdOfCause, shownId, signatureOf } from '../verdict/finding.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
 import { filterSignificant } from '../verdict/harm.ts';
@@ -337,7 +337,10 @@ export class ProbeRun {
   /** Whether the service has a crash that fails the check, because the user has not accepted it. */
   get hasNewCrash(): boolean {
     const { accepted = [] } = this.listener;
-    return this.signatures.some((id) => id.startsWith('crash ') && !accepted.includes(id));
+    return this.signatures.some(
+      (cause) =>
+        cause.startsWith('crash ') && !accepted.includes(cause) && !accepted.includes(crashIdOfCause(cause)),
+    );
   }
 
   /** Passes a new finding to the listener. Returns whether the probe should continue. */

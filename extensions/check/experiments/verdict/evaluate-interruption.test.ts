@@ -94,6 +94,21 @@ it.each<[string, Case, string[]]>([
   [
     'half of a transfer that the retry completes',
     { ...notDone, seen: failed([moved('from', -5)]) },
+    ['major half-done'],
+  ],
+  [
+    'half of a transfer that also writes to a cache',
+    {
+      once: [...transfer.once, counted(1)],
+      twice: [...transfer.twice, counted(1)],
+      seen: failed([moved('from', -5)]),
+      retried: retry(200, [...transfer.once, counted(1)]),
+    },
+    ['major half-done'],
+  ],
+  [
+    'a new row that the retry goes on to use',
+    { ...order, seen: failed([rows('orders', 1)]), retried: retry(200, order.once) },
     ['doubtful half-done'],
   ],
   [

@@ -9,10 +9,12 @@ import { defectOf, inTransaction } from './defect.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
+import type { Effects } from './effects.ts';
 import type { Evidence } from './evidence.ts';
 import { crashId, interruptionLabel, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
+import { soundsUnimportant } from './names.ts';
 import { describeBody } from './responses.ts';
 import { hasOnlySpentToken, isIssuedToken } from './tokens.ts';
 
@@ -144,8 +146,24 @@ export function evaluateInterruption(
   // The request has been done, and has failed only while it counted or wrote its log.
   const isDone = (): boolean => significant(differencesOf(seen, done)).length === 0;
   const hasSpentToken = isFailed && !isRetryServed && hasOnlySpentToken(subjects.A.request, outcome);
+  const staying = significant(differencesOf(seen, new Map())).filter((each) => !isMiddleware(each));
+  // A part of the failed request stays, although one transaction could hold it together with the part that is missing.
+  const lacksTransaction =
+    isFailed &&
+    [major, staying].every((each) => each.some(({ data }) => data === 'sql')) &&
+    !hasEffectBetweenWrites(calls, done);
+  // A new row can be a harmless leftover. A changed one contradicts the others for good, unless the client retries.
+  const contradicts =
+    lacksTransaction &&
+    staying.some(
+      (each) =>
+        each.data === 'sql' &&
+        each.kind !== 'extra rows' &&
+        !roles.isCounter(each) &&
+        !soundsUnimportant(each),
+    );
   const isMinor =
-    isHealed ||
+    (isHealed && !contradicts) ||
     isResent ||
     isDone() ||
     isOptional() ||
@@ -156,12 +174,6 @@ export function evaluateInterruption(
     isOnlyMail && isRetryServed && !isHealed && major.some(({ kind }) => kind === 'missing rows');
   // A key with an expiry may be a session or a lock, and not a cache entry. So may what the route has put into a session.
   const mayBeNeeded = (each: Difference): boolean => !roles.isCounter(each) && !roles.isMiddleware(each);
-  // A part of the failed request stays, although one transaction could hold all of it.
-  const lacksTransaction =
-    isFailed &&
-    major.length > 0 &&
-    significant(differencesOf(seen, new Map())).some((each) => !isMiddleware(each)) &&
-    differencesOf(done, new Map()).every((each) => each.data === 'sql' || isMiddleware(each));
   const isDoubtful =
     losesMail ||
     hasSpentToken ||
@@ -206,6 +218,19 @@ export function evaluateInterruption(
       [...described.values()],
     ),
   ];
+}
+
+/** Whether a request sends a mail or changes a mock between two of its SQL writes. No transaction can undo that. */
+function hasEffectBetweenWrites(calls: readonly Call[], done: Effects): boolean {
+  const writing = (...kinds: readonly Difference['data'][]): ((call: Call) => boolean) => {
+    const resources = [...done.values()].flatMap(({ table, data }) =>
+      kinds.includes(data) ? resourceOf({ table, kind: data }) : [],
+    );
+    return ({ writes }) => writes.some((each) => resources.includes(each));
+  };
+  return calls
+    .slice(calls.findIndex(writing('sql')), calls.findLastIndex(writing('sql')))
+    .some(writing('mail', 'mock'));
 }
 
 /** Returns the last write that stays, and the first write or commit among the calls from `undone` on. */

@@ -1,5 +1,6 @@
 import { formatStatus } from '../flow/step.ts';
 import type { ActorName, CallFault, CallName } from '../lab/actor.ts';
+import { emitterOf } from '../lab/crash-mechanisms.ts';
 import type { Crash } from '../lab/lab.ts';
 import type { Outcome } from '../lab/experiment.ts';
 
@@ -111,12 +112,13 @@ export function majorFormOf(finding: CheckFinding): CheckFinding | undefined {
 }
 
 /**
- * Tells the findings of one id apart without their source lines, so that each is examined once. An example of a crash, a
- * hang or a leak takes seconds, so those have only their id.
+ * Tells the findings of one id apart without their source lines, so that each is examined once. An example of a hang
+ * or a leak takes seconds, so those have only their id.
  */
 export function signatureOf(finding: CheckFinding): string {
   const major = majorFormOf(finding);
   if (major === undefined) return `${finding.isDoubtful === true ? 'doubtful' : 'minor'} ${shownId(finding)}`;
+  if (major.kind === 'crash') return crashCause(major);
   if (!DATA_KINDS.includes(major.kind)) return shownId(major);
   const { mechanism, tables, calls, inLockHolder } = major.defect;
   const shapes = [...calls, ...(inLockHolder?.calls ?? [])].map(({ shape }) => shape);
@@ -160,4 +162,22 @@ const MAX_ERROR_LENGTH = 100;
 export function crashId({ error }: Crash): string {
   const cause = error.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
   return `crash (${cause.slice(0, MAX_ERROR_LENGTH)})`;
+}
+
+/**
+ * Returns the entry of `check.yaml` that accepts a crash. An error that does not arise in the service's own code, such as
+ * that of a broken connection, says nothing about the bug. The entry then names the emitter that lacks a listener, or the route.
+ */
+export function crashCause({ id, title, cause = '' }: Pick<CheckFinding, 'id' | 'title' | 'cause'>): string {
+  if (/ at \S+\.\w+(?::N)?\)$/.test(id)) return id;
+  const emitter = emitterOf(cause);
+  return id.replace(
+    'crash ',
+    () => `crash ${emitter === undefined ? `in ${title}` : `from an error event of ${emitter}`} `,
+  );
+}
+
+/** Returns the id of the crash that {@link crashCause} has named. */
+export function crashIdOfCause(cause: string): string {
+  return cause.replace(/^crash (?!\().*? \(/, 'crash (');
 }

@@ -237,7 +237,7 @@ describe('go test', { timeout: 600_000 }, () => {
   it('exits with 4 if no test has run', () => {
     const { status, stdout } = goTest("-run 'Command|Long|Cases/none' -short --seed 1");
 
-    expect(stdout).toContain('NOTHING TESTED  1 skipped, 1 not run');
+    expect(stdout).toContain('VACUOUS  1 skipped, 1 not run');
     expect(status).toBe(4);
   });
 

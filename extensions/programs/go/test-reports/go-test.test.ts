@@ -122,9 +122,9 @@ it.each([
   ['PASSED', true, [tested(PASSED, testResult('TestLong', 'skipped'))]],
   ['INCOMPLETE', false, [tested(PASSED, NOT_RUN)]],
   ['INCOMPLETE', false, [tested(PASSED, { ...NOT_RUN, native: 'passed' })]],
-  ['NOTHING TESTED', false, [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
+  ['VACUOUS', false, [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
   ['INCOMPLETE', false, [tested(PASSED, { ...NOT_RUN, runs: 0 })]],
-  ['NOTHING TESTED', false, []],
+  ['VACUOUS', false, []],
   ['FAILED', false, [tested(PASSED), UNBUILT]],
   ['FAILED', false, [ALL, UNBUILT]],
 ])('has the verdict %s (complete: %s)', (label, isComplete, packages) => {

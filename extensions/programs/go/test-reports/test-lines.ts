@@ -72,11 +72,7 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
   const unbuilt = packages.filter(({ kind }) => kind === 'not-built').length;
   const verdict = testVerdict(packages);
   const outcome = isUnbuilt(packages) ? 'violated' : verdict.outcome;
-  const label = outcomeLabel(
-    outcome,
-    paint,
-    { violated: 'FAILED', vacuous: 'NOTHING TESTED' }[outcome as string],
-  );
+  const label = outcomeLabel(outcome, paint, outcome === 'violated' ? 'FAILED' : undefined);
   const undecided = outcome === 'incomplete' ? formatUndecided(verdict) : [];
   const dependent = tests.filter(({ status, after }) => status === 'passed' && after !== undefined).length;
   const parts = [

@@ -7,6 +7,8 @@ export interface CommandNote {
   readonly kind: 'command-missing';
   /** The command's name, followed by the package that ran it, if any. */
   readonly command: string;
+  /** Set if callers usually expect that it may be missing. */
+  readonly isProbe?: true;
 }
 
 /** The hint in the error for an attempt to run any command other than `node`. */
@@ -43,7 +45,8 @@ function missingCommandStub(api: string, fail: (file: string, args: readonly str
         command: caller === null ? name : `${name} (run by ${caller})`,
       };
       program().kernel.note(note);
-    }
+    } else
+      program().kernel.note({ kind: 'command-missing', command: name, isProbe: true } satisfies CommandNote);
     try {
       return fail(String(command), args);
     } catch (error) {

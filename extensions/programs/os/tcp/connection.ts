@@ -71,6 +71,8 @@ export class Connection implements Transport, SenderConnection {
   /** When this end was created, and when its program last wrote to it, on the machine's clock. */
   readonly openedAt: Micros;
   usedAt: Micros;
+  /** When it has last received data, on the machine's clock. */
+  receivedAt: Micros = -Infinity;
 
   constructor(link: ConnectionHost, end: ConnectionEnd) {
     this.link = link;
@@ -407,7 +409,8 @@ export class Connection implements Transport, SenderConnection {
     if (segment.kind === 'fin') receiving.acceptFin(segment.at);
     else {
       if (this.side === 'server' && segment.at >= before) this.pendingRequests.received(segment.data);
-      if (segment.at + segment.data.length > before) this.awaitsResponse = false;
+      if (segment.at + segment.data.length > before)
+        [this.awaitsResponse, this.receivedAt] = [false, this.link.now];
       receiving.accept(segment.at, segment.data);
     }
     const isNew = receiving.nextSequence > before;

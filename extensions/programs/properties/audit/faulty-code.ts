@@ -13,7 +13,7 @@ const INTERNAL_SERVER_ERROR = 500;
 
 /**
  * A fault excuses the server errors around it, whatever their cause. But if the project's own code has logged an error of
- * the language during such a request, the fault may have nothing to do with it.
+ * the language during such a request, that code is faulty, whether or not a fault has led there.
  */
 export function faultyCodeAudit({ input: { seed } }: AuditedRun): Audit {
   const found = new Map<string, ObligationResult>();
@@ -28,6 +28,7 @@ export function faultyCodeAudit({ input: { seed } }: AuditedRun): Audit {
           found.set(last.place, {
             id: `the server errors from ${last.place}`,
             isMet: false,
+            isFailure: true,
             reason: `because faulty code has logged this with seed ${seed}: ${last.error}`,
             remedy: "Fix it, or name the error in the program's option tolerate.",
           });

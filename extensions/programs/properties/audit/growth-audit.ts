@@ -9,7 +9,7 @@ import { NO_LEAKS } from '../ready-made/no-leaks.ts';
 export function growthAudit({ definition, system }: AuditedRun): Audit {
   const isListed = system.listedProperties.some(({ name }) => name === NO_LEAKS);
   if (definition.defaultProperties === false && !isListed) return auditOf([]);
-  const remedy = `Close each connection on every path, or reuse it.${isListed ? '' : ' If they are meant to stay, give the system defaultProperties: false.'}`;
+  const remedy = 'Close each connection on every path, or reuse it.';
   let found: readonly ObligationResult[] = [];
   return {
     watches: [(view) => ({ onEnd: () => void (found = growingConnections(view)) })],

@@ -30,14 +30,15 @@ export const MIN_LASTING = 3;
  * the workload causes that status by itself in any run. `responses` are those to that kind, oldest first.
  */
 export function lastingRefusals(responses: readonly Completed[], seed: unknown): readonly ObligationResult[] {
-  const alike = responses.map((each) => (reportsFailure(each) ? { ...each, status: FAILURE_IN_BODY } : each));
+  const alike = responses.map(withFailureInBody);
   const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
   statuses.delete(TOO_MANY_REQUESTS);
   return [...statuses].flatMap((status): ObligationResult[] => {
     const isLoss = [...DENIALS, NOT_FOUND].includes(status);
     const cause = isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status);
     if (cause === null) return [];
-    const id = `${status === FAILURE_IN_BODY ? 'the failure in the body' : `the status ${status}`} of ${kindOf(alike[0]?.request)}`;
+    const kind = kindOf(alike[0]?.request);
+    const id = outcomeName(status, kind);
     if (cause === 'workload') return [{ id, isMet: true, reason: '' }];
     const damage = isLoss
       ? 'destroyed a key, a session or data'
@@ -46,13 +47,45 @@ export function lastingRefusals(responses: readonly Completed[], seed: unknown):
       {
         id,
         isMet: false,
-        reason: `because ${id} first came after a fault, and lasted to the end of the run with seed ${String(seed)}`,
+        reason: `which first came after a fault, and lasted to the end of the run with seed ${String(seed)}`,
         remedy: `A fault may have ${damage}. If that response is meant, say so with the option isServed.`,
         property: ANSWERS_IN_THE_END,
+        suspicion: {
+          kind: 'without-faults',
+          contrary: outcomeName(0, kind),
+          since: startOfRefusals(alike, status),
+        },
         ...(!isLoss && { needsCampaign: true }),
       },
     ];
   });
+}
+
+/** Returns the last time of each status of each kind of request, by the ids and contraries of {@link lastingRefusals}. */
+export function lastOutcomes(responses: readonly Completed[]): ReadonlyMap<string, Micros> {
+  return new Map(
+    responses
+      .map(withFailureInBody)
+      .map(({ status = 0, request, requestedAt }) => [outcomeName(status, kindOf(request)), requestedAt]),
+  );
+}
+
+function outcomeName(status: number, kind: string): string {
+  if (status < 400) return `the success of ${kind}`;
+  return `${status === FAILURE_IN_BODY ? 'the failure in the body' : `the status ${status}`} of ${kind}`;
+}
+
+/** When the first request was sent that has got this status although its URL never succeeded again. */
+function startOfRefusals(alike: readonly Completed[], status: number): Micros {
+  const lastSuccess = new Map(
+    alike.flatMap((each, at) => (hasSuccessStatus(each) ? [[urlOf(each), at]] : [])),
+  );
+  const first = alike.find((each, at) => each.status === status && at > (lastSuccess.get(urlOf(each)) ?? -1));
+  return first?.requestedAt ?? Number.MAX_SAFE_INTEGER;
+}
+
+function withFailureInBody(each: Completed): Completed {
+  return reportsFailure(each) ? { ...each, status: FAILURE_IN_BODY } : each;
 }
 
 type Cause = 'workload' | 'fault' | null;

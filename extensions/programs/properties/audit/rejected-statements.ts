@@ -1,5 +1,6 @@
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Monitor, ObligationResult, ProcessTypes, WorldView } from '../../../../sim/index.ts';
+import { normalizeMessage } from '../../../../sim/checks/property/signature.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
@@ -41,7 +42,7 @@ interface Suspicion {
 export function rejectedStatementAudit({ input: { seed } }: AuditedRun): Audit {
   const suspicions: Suspicion[] = [];
   const doubtOf = ({ message }: Suspicion): ObligationResult => ({
-    id: 'the server errors during faults',
+    id: `the server errors after "${normalizeMessage(shorten(message))}"`,
     isMet: false,
     reason: `because with seed ${seed}, a 500 has followed each time that the database reported: ${shorten(message)}`,
     remedy: "Handle that error, or name it in the program's option tolerate.",
@@ -52,7 +53,7 @@ export function rejectedStatementAudit({ input: { seed } }: AuditedRun): Audit {
     watches: [(view) => suspicionMonitor(view, suspicions)],
     results: ({ properties, violation }) =>
       violation === null && properties.some(({ id }) => id === NO_SERVER_ERRORS)
-        ? suspicions.filter(isUnhandled).slice(0, 1).map(doubtOf)
+        ? suspicions.filter(isUnhandled).map(doubtOf)
         : [],
   };
 }

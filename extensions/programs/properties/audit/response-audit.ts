@@ -11,7 +11,13 @@ import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
-import { DENIALS, MIN_LASTING, TOO_MANY_REQUESTS, lastingRefusals } from './lasting-refusals.ts';
+import {
+  DENIALS,
+  MIN_LASTING,
+  TOO_MANY_REQUESTS,
+  lastOutcomes,
+  lastingRefusals,
+} from './lasting-refusals.ts';
 import type { Completed } from './lasting-refusals.ts';
 
 /** Compares the responses of a run with what the definition says about them: expected statuses, `isServed` and timeouts. */
@@ -36,10 +42,18 @@ export function responseAudit(run: AuditedRun): Audit {
       return [
         ...unexpectedSuccesses(completed, run),
         ...(awaitsRecovery ? byKind(completed).flatMap((alike) => lastingChanges(alike, run)) : []),
-        ...(run.definition.defaultProperties === false ? [] : faultyCalls(completed)),
+        ...(run.definition.defaultProperties === false ? [] : faultyCalls(completed, run)),
         ...quickErrors(completed, run),
         ...implausibleTimeouts(run),
       ];
+    },
+    lastSeen() {
+      const { isServed: isServedAsStated } = run.definition;
+      const plain = completed.filter(isPlain);
+      if (isServedAsStated === undefined) return lastOutcomes(plain);
+      return new Map(
+        plain.map((each) => [servedName(isServedAsStated(each.response) !== false, each), each.requestedAt]),
+      );
     },
   };
 }
@@ -52,7 +66,7 @@ function expectedStatusOf({ request }: Operation): number | undefined {
   return isFetch(request) ? request.expectedStatus : undefined;
 }
 
-/** A request that is meant to be rejected has succeeded. That is a doubt if it is meant to be denied. */
+/** A request that is meant to be rejected has succeeded. That is a failure if it is meant to be denied. */
 function unexpectedSuccesses(
   completed: readonly Completed[],
   { input }: AuditedRun,
@@ -62,13 +76,22 @@ function unexpectedSuccesses(
     if (expected === undefined || expected === TOO_MANY_REQUESTS || (each.status ?? Infinity) >= 300)
       return [];
     const id = `${kindOf(each.request)} (expecting ${expected})`;
-    const remedy = 'expectedStatus fails no run. To require a status, check the responses with always(…).';
-    const unmet = { id, isMet: false, remedy };
+    const remedy = 'To require a status other than 401 or 403, check the responses with always(…).';
+    const unmet = { id, isMet: false };
     return DENIALS.includes(expected)
-      ? [[id, { ...unmet, reason: `because it got ${each.status} with seed ${input.seed}` }]]
-      : [[id, { ...unmet, reason: `got ${each.status}`, isWarning: true }]];
+      ? [[id, { ...unmet, reason: `because it got ${each.status} with seed ${input.seed}`, isFailure: true }]]
+      : [[id, { ...unmet, reason: `got ${each.status}`, remedy, isWarning: true }]];
   });
   return [...new Map(found).values()];
+}
+
+/** Whether a request is meant to succeed, and has got neither an error nor a status of 500 or more. */
+function isPlain(each: Completed): boolean {
+  return expectedStatusOf(each) === undefined && isServed(each.response) === true;
+}
+
+function servedName(wasServed: boolean, { request }: Operation): string {
+  return `the ${wasServed ? 'successes' : 'refusals'} of ${kindOf(request)}`;
 }
 
 /** `answersInTheEnd` accepts every status below 500, even one that has replaced a success for good after a fault. */
@@ -76,25 +99,27 @@ function lastingChanges(
   alike: readonly Completed[],
   { definition, input }: AuditedRun,
 ): readonly ObligationResult[] {
-  const plain = alike.filter(
-    (each) => expectedStatusOf(each) === undefined && isServed(each.response) === true,
-  );
+  const plain = alike.filter(isPlain);
   const final = plain.slice(-MIN_LASTING);
   const last = final.at(-1);
   if (last === undefined) return [];
-  const kind = kindOf(last.request);
   const { isServed: isServedAsStated } = definition;
   const isUnserved = ({ response }: Completed): boolean => isServedAsStated?.(response) === false;
   if (final.length === MIN_LASTING && final.every(isUnserved) && !plain.every(isUnserved)) {
-    const reason = `because its last responses with seed ${input.seed} are not served according to isServed: ${formatOperation(last)}`;
-    return [{ id: kind, isMet: false, reason, property: ANSWERS_IN_THE_END }];
+    const reason = `which were not served according to isServed to the end of the run with seed ${input.seed}`;
+    const { requestedAt: since } = plain[plain.findLastIndex((each) => !isUnserved(each)) + 1] ?? last;
+    const suspicion = { kind: 'without-faults', contrary: servedName(true, last), since } as const;
+    const remedy = `The last one: ${formatOperation(last)}`;
+    return [
+      { id: servedName(false, last), isMet: false, reason, remedy, property: ANSWERS_IN_THE_END, suspicion },
+    ];
   }
   // The option `isServed` has declared which statuses are successes.
   return isServedAsStated === undefined ? lastingRefusals(plain, input.seed) : [];
 }
 
 /** A function may reject a call on purpose, as a server does with a 4xx status. An error of the language is like a 500. */
-function faultyCalls(completed: readonly Completed[]): readonly ObligationResult[] {
+function faultyCalls(completed: readonly Completed[], { input }: AuditedRun): readonly ObligationResult[] {
   const faulty = completed.filter(
     ({ request, response, precedesFaults }) =>
       precedesFaults && !isFetch(request) && isEngineError((Object(response) as HttpResponse).error ?? ''),
@@ -104,9 +129,10 @@ function faultyCalls(completed: readonly Completed[]): readonly ObligationResult
     first === undefined
       ? []
       : {
-          id: kindOf(first.request),
+          id: `the faulty code in ${kindOf(first.request)}`,
           isMet: false,
-          reason: `because without any fault, ${formatOperation(first)}`,
+          isFailure: true,
+          reason: `because with seed ${input.seed} and without any fault, ${formatOperation(first)}`,
           remedy,
         },
   );

@@ -30,6 +30,20 @@ it('counts a call that returns, as it counts one that hangs, if no request follo
   });
 });
 
+it('gives no tick for a call that has returned only before the last fault', () => {
+  expect(worldWith().exchange(ANN, WORK).emit('onFault').end().exercised).toBe(0);
+});
+
+it.each([
+  [{ result: true }, undefined],
+  [FAILED, 'A request that succeeded before no longer succeeds.'],
+])('repeats the last listed request if it has failed, and then gets %j', (response, message) => {
+  const world = worldWith(3600).exchange(ANN, WORK).exchange(ANN, WORK, FAILED);
+  world.onProbe = () => response;
+  expect(world.end()).toMatchObject({ undecided: [], probes: expect.arrayContaining([60]) as unknown });
+  expect(world.violation?.message).toBe(message);
+});
+
 it.each<[string, (world: MockWorld) => unknown, number | undefined]>([
   ['nothing else happens', (world) => world.note(ANN, null), 60],
   ['another node stops', (world) => world.emit('onStop', BOB), 60],

@@ -35,6 +35,7 @@ import {
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { declareWaits, isMeantToWait } from '../declared-waits.ts';
+import { ListedRequests } from './listed-requests.ts';
 import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
@@ -122,6 +123,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly served = new Map<string, Operation>();
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
+  private readonly listed: ListedRequests;
   /** By kind: the last timed-out request that is to be repeated, until its repetitions are used up. */
   private readonly timedOut = new Map<string, TimedOut>();
   /**
@@ -158,6 +160,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     this.report = report;
     declareWaits(view, mayWait);
     this.stranded = new StrandedRequests(view, report, promptKinds);
+    this.listed = new ListedRequests(view, report);
     this.time = new QuietTimer(view, report, quiet);
     this.wait = new RecoveryWait(view, report, {
       id: ANSWERS_IN_THE_END,
@@ -165,6 +168,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       outstanding: () => this.outstanding(),
     });
     this.parts = [
+      this.listed,
       trackOperations(view, (operation) => {
         this.stranded.beforeRequest(operation, this.open, this.hasFault);
         return at?.includes(view.name(operation.node)) === false ? null : this.track(operation);
@@ -298,6 +302,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
           triesLeft: UNTIMED_TRIES,
         });
       this.exceedsLimit ||= !this.hasFault && isThrottled(operation);
+      if (!isFinal) this.listed.record(key, operation);
       if (!hasSucceeded(operation)) return;
       this.served.set(kind, operation);
       if (!isFinal) this.progressAt = this.view.now;
@@ -330,15 +335,14 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     );
     // A silent connection excuses a call that hangs, but not the failure of all later ones.
     if (failures.every(({ node }) => this.isSilenced(node))) failures.reverse();
-    const [failure = null] = unexplainedFirst(view, failures, ({ node }) => node);
+    let [failure = null] = unexplainedFirst(view, failures, ({ node }) => node);
     if (!this.wait.isWaiting) {
       this.isOverdue =
         failure !== null && this.wasCatchingUp === false && view.now - this.progressAt >= PROGRESS_WINDOW;
-      // A scenario that lists its requests may have no final ones. Each kind that was served could still have hung.
-      this.report.exercise(
-        ANSWERS_IN_THE_END,
-        Math.max(this.open.size + this.comparable().length, this.final.size === 0 ? this.served.size : 0),
-      );
+      const adopted = this.listed.conclude(this.final, this.served);
+      const checks = this.open.size + this.comparable().length;
+      this.report.exercise(ANSWERS_IN_THE_END, Math.max(checks, adopted.checks));
+      failure ??= adopted.hasFailures ? this.failing() : null;
     }
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
     this.isOverdue = false;

@@ -91,3 +91,11 @@ it('names the route as the cause, so that accepting its errors hides no others',
   const world = new MockWorld(noServerErrors()).exchange(ANN, { url: '/orders' }, { status: 500 });
   expect(world.violation?.cause).toBe('The request is GET /orders.');
 });
+
+it.each([
+  [500, 'The request is a login.'],
+  [401, undefined],
+])('takes the status %i of a failed login for that of its request', (status, cause) => {
+  const error = `the login at /login got status ${status}`;
+  expect(new MockWorld(noServerErrors()).exchange(ANN, { url: '/' }, { error }).violation?.cause).toBe(cause);
+});

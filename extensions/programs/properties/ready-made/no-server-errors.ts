@@ -7,9 +7,17 @@ import type {
   Reporter,
   WorldView,
 } from '../../../../sim/index.ts';
-import type { HttpResponse } from '../../runtime/requests/request-types.ts';
+import { refusalIn } from '../caught-refusals.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
-import { causeAt, eventsOf, formatOperation, kindOf, trackOperations } from './operations.ts';
+import {
+  causeAt,
+  eventsOf,
+  failedLoginOf,
+  formatOperation,
+  kindOf,
+  serverStatusOf,
+  trackOperations,
+} from './operations.ts';
 import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../../sim/index.ts';
 
@@ -39,6 +47,13 @@ export const NEVER_READY = defineExcuse({
   effect: 'undecided',
   cause: 'because the server never became ready',
   remedy: 'To decide it, give the run a longer `--duration`.',
+});
+
+/** The program may respond correctly on a machine that has the command, the addon or the API. */
+export const NOT_SIMULATED = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a server error after something that is not simulated',
+  remedy: "Let the program do without it. If it is not the cause, name it in the program's option tolerate.",
 });
 
 /**
@@ -78,6 +93,8 @@ export function serverErrorMonitor(
   const faults = new FaultAftermath(view);
   let isReady = false;
   let firstRefusal: Operation | undefined;
+  /** What a program has last lacked in the simulation. */
+  let lack = { event: -1, text: '' };
   /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
   const servedAt = new Map<string, Micros>();
   const unrecovered = new Map<string, Operation[]>();
@@ -98,14 +115,22 @@ export function serverErrorMonitor(
   };
   return {
     parts: [faults],
+    onNote(node, note) {
+      const { text } = refusalIn(view, node, note) ?? {};
+      if (text !== undefined) lack = { event: view.events, text };
+    },
     onEnd() {
       if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
       for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
     },
     ...trackOperations(view, (operation) => () => {
-      const { status } = Object(operation.response) as HttpResponse;
+      const status = serverStatusOf(operation);
       if (status === undefined) return;
       isReady ||= status < 500;
+      if (status >= 500 && lack.event >= operation.requestEvent && !faults.hasBegun) {
+        onUnexplained(operation);
+        return report.excuse?.(ID, NOT_SIMULATED, `${lack.text} during ${kindOf(operation.request)}`);
+      }
       if (faults.hasBegun) return checkAfterFault(operation, status);
       if (status === 503 && !isReady) {
         firstRefusal ??= operation;
@@ -118,7 +143,7 @@ export function serverErrorMonitor(
       report.violate(ID, {
         node: operation.node,
         message: 'A request gets a server error without any fault.',
-        cause: causeAt(operation),
+        cause: failedLoginOf(operation) === undefined ? causeAt(operation) : 'The request is a login.',
         expected: 'a status below 500',
         seen: formatOperation(operation),
         evidence: eventsOf(operation),

@@ -6,6 +6,7 @@ import { isServed, responseKind } from '../responses.ts';
 import { runningPrograms } from '../running-nodes.ts';
 import { waitsIn } from '../waits.ts';
 import { formatRequest, formatTarget } from '../../runtime/requests/requests.ts';
+import { loginStatusIn } from '../../runtime/requests/http-session.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
@@ -67,6 +68,17 @@ export function kindOf(request: unknown): string {
 /** Returns the cause of a violation at this operation. It makes the failures of each route or function a kind of their own. */
 export function causeAt({ request }: Operation): string {
   return `The request is ${kindOf(request)}.`;
+}
+
+/** Returns the status of the login that has kept a request from being sent, if one has. */
+export function failedLoginOf(operation: Operation): number | undefined {
+  const { error } = outcomeOf(operation);
+  return typeof error === 'string' ? loginStatusIn(error) : undefined;
+}
+
+/** Returns the status that a server has given an operation, or the login before it if that has failed. */
+export function serverStatusOf(operation: Operation): number | undefined {
+  return outcomeOf(operation).status ?? failedLoginOf(operation);
 }
 
 /** Whether the operation has received a response. */

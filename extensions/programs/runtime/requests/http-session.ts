@@ -114,6 +114,12 @@ export class HttpSession {
   }
 }
 
+/** Returns the status of the login whose failure has ended a request with this error, if one has. */
+export function loginStatusIn(error: string): number | undefined {
+  const status = /^the login at .* got status (\d+)$/.exec(error)?.[1];
+  return status === undefined ? undefined : Number(status);
+}
+
 function withheldToken(node: string): ObligationResult {
   const remedy = "To send both, add a header such as authorization: 'Bearer {token}'.";
   return warning(
