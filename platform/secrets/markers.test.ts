@@ -201,5 +201,5 @@ it('leaves no secret in any text, and does not change a masked text again', asyn
 it('leaves an id that begins with the last word of a secret, but not a piece of that secret', () => {
   const words = new Masker([{ name: 'PHRASE', value: 'Xq7-first-second' }]);
   expect(words.mask('second-cluster-stops', 'edges')).toBe('second-cluster-stops');
-  expect(words.mask('first-second', 'edges')).toBe('((secret:PHRASE:4-16))');
+  expect(words.mask('first-second-x', 'edges')).toBe('((secret:PHRASE:4-16))-x');
 });

@@ -145,9 +145,10 @@ function isDistinctive({ secret, start, end }: Occurrence, text: string): boolea
 function isCut({ secret, start, end, offset }: Occurrence, text: string, cuts: Cuts): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 6), start), text.slice(end, end + 6)];
   // A text that is one word is a name, such as the kind of an event.
-  // So is one of several words with hyphens, such as the id of a property, unless all of it is in the secret.
+  // So is one of several words with hyphens, such as the id of a property, if only a short part of it is in the secret.
   const isName =
-    /^[a-z]{1,12}$/i.test(text) || (end - start < text.length && /^[a-z]+(?:-[a-z]+)+$/.test(text));
+    /^[a-z]{1,12}$/i.test(text) ||
+    (end - start < Math.min(text.length, MIN_FRAGMENT_OF_LINE) && /^[a-z]+(?:-[a-z]+)+$/.test(text));
   const hasEdges = cuts === 'edges' && !isName;
   const hasLines = cuts === 'edges' && end - start >= MIN_FRAGMENT_OF_LINE;
   const beginsAtCut =
