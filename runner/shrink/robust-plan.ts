@@ -93,7 +93,15 @@ export function isFragile({ seeds, timings }: Robustness): boolean {
   return seeds + timings < FRAGILE;
 }
 
-function failuresOf({ robustness }: RobustPlan): number {
+/** Returns whether a plan is worth taking in place of a fragile one. */
+export function isClearlyMoreRobust(
+  plan: Pick<RobustPlan, 'robustness'>,
+  fragile: Pick<RobustPlan, 'robustness'>,
+): boolean {
+  return failuresOf(plan) >= Math.max(FRAGILE, failuresOf(fragile) + MIN_GAIN);
+}
+
+function failuresOf({ robustness }: Pick<RobustPlan, 'robustness'>): number {
   return robustness.seeds + robustness.timings;
 }
 
