@@ -16,8 +16,12 @@ type Durable = ClusterTypes['Durable'];
 const TICKET_STRIDE = 2 ** 40;
 
 /**
- * Checks join-atomic: a join either completes or leaves no trace. It reads from the nodes' disks which
- * cluster each is reserved for, and which cluster it is bound to (has persisted the id of).
+ * Checks join-atomic, from the nodes' disks. A node is _bound_ once it has saved its cluster's id. No fault exempts it.
+ *
+ * - A node is reserved for one cluster at a time, and confirms a reservation or a binding only once that is durable.
+ * - It is bound once, under its reservation, after the entry that adds it is committed.
+ * - Only a bound node is reported as joined, or votes, and it votes in one cluster. A definite refusal adds no member.
+ * - It becomes blank again only if its cluster has removed it, and it has never voted.
  */
 export class JoinAtomicity {
   private readonly view: View;

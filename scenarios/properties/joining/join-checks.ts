@@ -10,9 +10,14 @@ type Check = Extract<MembershipMessage, { kind: 'join-check' }>;
 type JoinResponse = Extract<MembershipMessage, { kind: 'join-finding' | 'join-reserved' }>;
 
 /**
- * Compares the join steps that leaders log with the messages and disks that the monitor has observed. It
- * checks join-order, join-enters-as-learner, and parts of join-rejects-unreachable
- * and join-refusals-explained. The top of join-validation.ts states the rules.
+ * Compares the join steps that leaders log with the messages and disks that the monitor has observed:
+ *
+ * - join-order: the steps pass in their order, and only such a join adds a member.
+ * - join-rejects-unreachable: a step passes only if the node's response has arrived during the same join.
+ * - join-enters-as-learner: no new member is a voter at once.
+ * - join-refusals-explained: a logged refusal has a finding and a hint.
+ *
+ * No fault exempts a leader. One that is asked to join itself needs no responses.
  */
 export class JoinChecks {
   private readonly view: View;
@@ -107,7 +112,7 @@ export class JoinChecks {
 
   /** Checks that the node has responded to a step that the leader has logged as passed. */
   private checkPassedStep(leader: number, progress: JoinProgress, { layer, node }: JoinAudit): void {
-    // A leader that is asked to join itself sends no requests (exemption b).
+    // A leader that is asked to join itself sends no requests.
     if (node === leader) return;
     this.report.exercise('join-rejects-unreachable');
     if (STEPS.indexOf(layer) < STEPS_BEFORE_ENTRY && !progress.hasResponse(layer)) {

@@ -25,6 +25,10 @@ const MAX_APPLY_DELAY = 5_000;
  * record of each controller equals the leader's view. A record is a log entry, so it can be committed only
  * after earlier lost entries, which Raft resends on its own schedule.
  *
+ * A record is due once the leader, its links to both controllers and the members have been unchanged for the limit of
+ * status convergence plus one commit, and after that leader's resends. A transfer restarts that time. Runs with loss, slow
+ * disks, small batches or a long apply delay are not checked.
+ *
  * A (`a`) is the observer, which holds the record, and B (`b`) is its subject. Deadlines are not stored:
  * `deadlineOf` derives them from the connections and the times below. A method that postpones one must therefore also
  * schedule a wake-up for it.

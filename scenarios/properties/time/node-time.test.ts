@@ -28,3 +28,20 @@ it.each([
   }
   expect(time.stepStartOf(0)).toBe(start);
 });
+
+it.each([
+  { delay: 2, firedBy: 12, timer: 'is meant for an earlier time' },
+  { delay: 5, firedBy: 15, timer: 'is meant for the deadline' },
+  { delay: 6, firedBy: 5, timer: 'is meant for a later time' },
+])(
+  'postpones the deadline 5 to $firedBy if a save of 10 µs precedes a timer that $timer',
+  ({ delay, firedBy }) => {
+    const world = new FakeWorld(1);
+    const time = new NodeTime(world);
+    time.onSaving(0);
+    world.now = 10;
+    time.onDurable(0);
+    time.onTimerSet(0, 0, delay, delay);
+    expect(time.timersFiredBy(0, 0, 5)).toBe(firedBy);
+  },
+);

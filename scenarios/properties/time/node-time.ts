@@ -10,6 +10,13 @@ interface Period {
   readonly until: Micros;
 }
 
+/** A timer that was set at the local time `until`, after saves, in a step that began at `from`. */
+interface LateTimer extends Period {
+  /** The range from which its delay is drawn. */
+  readonly min: Micros;
+  readonly max: Micros;
+}
+
 /** The record of one node. */
 interface NodeRecord {
   /** The number of times that it has gone down. */
@@ -22,16 +29,15 @@ interface NodeRecord {
   saveBeganAt: Micros;
   /** Its completed saves, in true time, oldest first. */
   readonly saves: Period[];
-  /** For each timer that it has set after a save: from the start of that step until then, in local time. */
-  readonly lateTimers: Period[];
+  readonly lateTimers: LateTimer[];
   /** The functions to call when it may have become idle. */
   readonly listeners: (() => void)[];
 }
 
 /**
- * Records what has kept each node from acting. A node takes no input while it is down, paused or saving, which includes
- * the wait for space on a full disk. The effects of a step appear only after the saves before them, so a timer can start
- * later than the node has read its clock.
+ * Records what has kept each node from acting. A node takes no input while it is down, paused or saving, and a full disk
+ * makes it crash. The effects of a step appear only after the saves before them, so a timer can start later than the node
+ * has read its clock.
  */
 export class NodeTime implements ClusterMonitor {
   private readonly view: View;
@@ -58,9 +64,17 @@ export class NodeTime implements ClusterMonitor {
     return continues ? stepBeganAt : this.view.localClock(node);
   }
 
-  /** Returns the longest local time by which a timer has started late since the local time `from`. */
-  timerDelaySince(node: number, from: Micros): Micros {
-    return longestOf(endingAfter(this.of(node).lateTimers, from - 1));
+  /**
+   * Returns the local time by which each timer has fired that a node has set since `from`, and may have meant for
+   * `deadline` or earlier. That is the deadline itself, unless saves have started such a timer late.
+   */
+  timersFiredBy(node: number, from: Micros, deadline: Micros): Micros {
+    return endingAfter(this.of(node).lateTimers, from - 1)
+      .filter((timer) => timer.from + timer.min <= deadline)
+      .reduce(
+        (latest, timer) => Math.max(latest, timer.until + Math.min(timer.max, deadline - timer.from)),
+        deadline,
+      );
   }
 
   /** Returns for how long a node has waited for its disk since the true time `from`. */
@@ -70,12 +84,21 @@ export class NodeTime implements ClusterMonitor {
 
   /** Returns the length of the longest save that a node has waited for since the true time `from`. */
   longestSaveSince(node: number, from: Micros): Micros {
-    return longestOf(this.savesSince(node, from));
+    return this.savesSince(node, from).reduce(
+      (longest, save) => Math.max(longest, save.until - save.from),
+      0,
+    );
   }
 
   /** Calls `listener` once, when a save of the node ends or any condition changes. Further steps can follow at that time. */
   onceReleased(node: number, listener: () => void): void {
     this.of(node).listeners.push(listener);
+  }
+
+  /** A node can enter the scope of a cluster in the middle of a save. */
+  onStart(node: number): void {
+    this.of(node).stepBeganAt = this.view.localClock(node);
+    this.of(node).saveBeganAt = this.view.now;
   }
 
   onSaving(node: number): void {
@@ -92,10 +115,10 @@ export class NodeTime implements ClusterMonitor {
     notify(record);
   }
 
-  onTimerSet(node: number): void {
+  onTimerSet(node: number, _timer: number, min: Micros, max: Micros): void {
     const { continuesIn, stepBeganAt, lateTimers } = this.of(node);
     if (continuesIn === AT_RESUME || continuesIn === this.view.events)
-      lateTimers.push({ from: stepBeganAt, until: this.view.localClock(node) });
+      lateTimers.push({ from: stepBeganAt, until: this.view.localClock(node), min, max });
   }
 
   onStop(node: number): void {
@@ -136,10 +159,6 @@ function notify(record: NodeRecord): void {
   if (record.listeners.length > 0) for (const listener of record.listeners.splice(0)) listener();
 }
 
-function endingAfter(periods: readonly Period[], time: Micros): readonly Period[] {
+function endingAfter<P extends Period>(periods: readonly P[], time: Micros): readonly P[] {
   return periods.slice(periods.findLastIndex(({ until }) => until <= time) + 1);
-}
-
-function longestOf(periods: readonly Period[]): Micros {
-  return periods.reduce((longest, { from, until }) => Math.max(longest, until - from), 0);
 }

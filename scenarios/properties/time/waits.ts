@@ -101,7 +101,7 @@ export class Waits {
    */
   *untilActed(node: number, delay: Micros, from = this.view.localClock(node)): Wait {
     const { view } = this;
-    const due = (): Micros => from + delay + this.connectivity.time.timerDelaySince(node, from) + ROUNDING;
+    const due = (): Micros => this.connectivity.time.timersFiredBy(node, from, from + delay) + ROUNDING;
     // Meanwhile, the clock can slow down or stop, and another timer can start late.
     do {
       yield* this.whileUp(node, view.trueTimeOf(node, due()));

@@ -39,8 +39,13 @@ interface PendingRequest {
 type Response = RaftResponse<Replicated>;
 
 /**
- * Checks the guarantees of responses to clients: an acknowledged write is durable, and a read reflects
- * everything that was committed before it.
+ * Checks the guarantees of responses to clients:
+ *
+ * - acknowledged-is-durable: an acknowledged request is committed at the index in its response, with that result.
+ * - read-index-sound: a read reflects everything that was committed when it arrived.
+ * - reads-return-the-state: it returns the key's value at the index in its response.
+ *
+ * No fault exempts a response. If a faulty clock has made a read by lease stale, the violation says so.
  */
 export class ClientGuarantees {
   private readonly safety: SafetyContext;

@@ -1,13 +1,17 @@
-// Properties: leader-append-only, truncation-discipline, index-order, leader-completeness, commit-own-term,
-//   commit-applied-monotonic.
 import type { Image, MemberState } from '../../../cluster.ts';
 import { entryOf, hasEntry, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import type { SafetyContext } from '../safety-context.ts';
 
 /**
- * Checks how each member's log, commit index and applied index may change (Raft paper, figures 2 and 3, and
- * section 5.4).
+ * Checks how each member's log and indexes may change (Raft paper, figures 2 and 3, and section 5.4). No fault exempts it.
+ *
+ * - leader-append-only: a leader removes no entry.
+ * - truncation-discipline: only a follower removes entries, and none that it knows to be committed.
+ * - leader-completeness: a leader has every entry that was committed in a lower term.
+ * - commit-own-term: a leader advances its commit index only onto an entry of its own term.
+ * - commit-applied-monotonic: neither index decreases while the member runs.
+ * - index-order: log base <= snapshot <= applied <= commit <= last.
  */
 export class LogRules {
   private readonly safety: SafetyContext;
