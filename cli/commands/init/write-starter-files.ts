@@ -145,8 +145,8 @@ export function initCommand(setups: readonly ProjectSetup[]): Subcommand<InitReq
         throw new CommandError('usage', `init ${example} takes no test command`);
       return { example, tests };
     },
-    execute: ({ example, tests }, show, host, backend) =>
-      setups.find(({ name }) => name === example)?.execute(tests, show, host, backend) ??
+    execute: async ({ example, tests }, show, host, loadBackend) =>
+      setups.find(({ name }) => name === example)?.execute(tests, show, host, await loadBackend()) ??
       init({ example: example as InitExample }, show, host),
   };
 }
