@@ -5,6 +5,7 @@ import type { WatchedQueries } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';
 import type { DataDirectory, Server } from '../server.ts';
 import type { Template } from '../template.ts';
+import type { LogReplay } from './log-replay.ts';
 import type { StandbySettings } from './options.ts';
 import { WalArchive } from './wal-archive.ts';
 
@@ -16,6 +17,13 @@ import { WalArchive } from './wal-archive.ts';
 
 /** The port on which a primary accepts its standbys. */
 export const REPLICATION_PORT = 5433;
+
+/** What a standby keeps through crashes. */
+export interface StandbyProgress {
+  /** The WAL position that it has received. */
+  received: number;
+  readonly replay: LogReplay;
+}
 
 /** The interface that a `postgres` node exposes to the other nodes of its cluster. */
 export interface ClusterMember {
@@ -54,8 +62,8 @@ export class Cluster {
    * reset. The other nodes read it directly, even across a partition.
    */
   promoted: string | null = null;
-  /** The furthest position of the log that any standby has received. */
-  received = 0;
+  /** The progress of each standby that has started, by node name. */
+  readonly standbys = new Map<string, StandbyProgress>();
   /** Whether the primary's disk was wiped, so that its log no longer continues that of the standbys. */
   hasDiverged = false;
   private readonly template: Template;

@@ -9,6 +9,8 @@ import type { WalArchive } from './wal-archive.ts';
 
 /** Feeds the primary's log to a standby's server. Like that server, it survives the crashes of its node. */
 export class LogReplay {
+  /** Whether this standby had received more than the promoted one. It then stays on the old timeline. */
+  isAheadOfFork = false;
   private readonly wal: WalArchive;
   private startup: StartupProcess | null = null;
   /** The position up to which the log has been copied to the server. */
@@ -45,7 +47,7 @@ export class LogReplay {
     const position = this.backlog.at(-1);
     if (position === undefined) return false;
     this.startup ??= await StartupProcess.of(server);
-    this.wal.copyTo(server.folder, this.copied, position);
+    this.wal.copyTo(server.folder, this.copied, position, this.isAheadOfFork);
     // A streaming standby restarts its delay only when it reaches the last chunk that it has received. This
     // server restarts it whenever it opens the log, so it does that with its clock set back.
     const isBehind = this.backlog.length > 1;

@@ -4,11 +4,11 @@ import type { DatabaseMachine } from '../machine.ts';
 import type { Server } from '../server.ts';
 import { WatchedState } from '../watched-state.ts';
 import { Cluster, standbysOf } from './cluster.ts';
+import type { StandbyProgress } from './cluster.ts';
 import { LogReplay } from './log-replay.ts';
 import type { StandbySettings } from './options.ts';
 import { Primary } from './primary.ts';
 import { Standby } from './standby.ts';
-import type { StandbyProgress } from './standby.ts';
 
 /** A node's membership in a replication cluster. It lasts until the node's disk is wiped. */
 export class Membership implements ServerSource {
@@ -26,6 +26,7 @@ export class Membership implements ServerSource {
     this.name = name;
     this.settings = settings;
     this.progress = { received: 0, replay: new LogReplay(cluster.wal) };
+    if (settings !== null) cluster.standbys.set(name, this.progress);
     this.isPromoted = cluster.promoted === name;
     this.inherited = new WatchedState({ ...cluster.watched, state: null });
   }

@@ -23,6 +23,7 @@ function started(...synchronous: string[]) {
     promoted: null as string | null,
     isFenced: () => cluster.promoted !== null,
     hasDiverged: false,
+    standbys: new Map(),
     wal: { end: 0, extend: (_folder: string, end: number) => (cluster.wal.end = end) },
   };
   const listen = vi.spyOn(Listener.prototype, 'listen').mockReturnThis();

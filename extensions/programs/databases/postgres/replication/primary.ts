@@ -80,8 +80,10 @@ export class Primary implements ReplicationRole {
   private release(): void {
     const { cluster, program, held } = this;
     if (cluster.isFenced(program.name)) return;
+    // A standby that cannot follow would hold them for ever.
     const synchronous = [...standbysOf(program, this.name)].filter(
-      ([name, { isSynchronous }]) => isSynchronous && name !== program.name,
+      ([name, { isSynchronous }]) =>
+        isSynchronous && name !== program.name && cluster.standbys.get(name)?.replay.isAheadOfFork !== true,
     );
     const safe = Math.min(...synchronous.map(([name]) => this.acknowledged.get(name) ?? 0));
     while (held[0] !== undefined && held[0].position <= safe) held.shift()?.send();

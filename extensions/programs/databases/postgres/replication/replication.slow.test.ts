@@ -68,7 +68,6 @@ it.each([
 
 it.each([
   ['lags behind', { lag: '1ms' }, { lag: '5s' }],
-  ['is ahead of', { lag: '1h' }, { lag: '1ms' }],
   ['is synchronous, like', { synchronous: true }, { synchronous: true }],
 ] as const)('a further standby that %s the promoted one follows it', (_name, promoted, further) =>
   withStandby({ ...promoted, failover: '2s' }, async (query, world) => {
@@ -93,6 +92,24 @@ it.each([
     expect(await query('joe@reports', 'select count(*)::int from orders')).toEqual([{ count: 30_000 }]);
   }),
 );
+
+it('a failover loses what only another standby has received, and that standby stays on the old timeline', () =>
+  withStandby({ failover: '2s' }, async (query, world) => {
+    await world.start('reports', postgres({ replicaOf: 'db', synchronous: true, lag: '20s' }));
+    await world.sleep('1s');
+    await world.isolate('replica');
+    await query('ann@db', 'insert into orders values (2)');
+    await world.crash('db');
+    await world.sleep('1s');
+    await world.heal();
+    await world.sleep('4s');
+    await query('eve@db', 'insert into orders values (3)');
+    await world.crash('reports');
+    await world.restart('reports');
+    await world.sleep('25s');
+    expect(await query('eve@db', 'table orders')).toEqual(orders(1, 3));
+    expect(await query('bob@reports', 'table orders')).toEqual(orders(1, 2));
+  }));
 
 it('a standby that starts after a failover gets the log of both primaries', () =>
   withStandby({ failover: '2s' }, async (query, world) => {

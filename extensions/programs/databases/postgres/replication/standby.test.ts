@@ -39,10 +39,10 @@ async function started(world: ScriptWorld, settings: object, position: number | 
   const copied: number[][] = [];
   const cluster = {
     promoted: null as string | null,
-    received: 0,
+    standbys: new Map<string, object>(),
     continueOn: vi.fn(),
     hasData: position !== null,
-    wal: { end: 0, copyTo: (_folder: string, ...range: number[]) => copied.push(range) },
+    wal: { end: 0, copyTo: (_folder: string, from: number, to: number) => copied.push([from, to]) },
   };
   const promotedAfter: number[] = [];
   await world.start(
@@ -140,4 +140,16 @@ it('is not promoted once another standby has been', () =>
     cluster.promoted = 'other';
     await world.sleep('5s');
     expect(promotedAfter).toEqual([]);
+  }));
+
+it('is promoted at its own position, which a standby that is further ahead cannot follow', () =>
+  simulate(1, async (world) => {
+    const { primary, cluster, copied } = await started(world, { failoverAfter: SECOND }, 10);
+    const others = [9, 10, 17].map((received) => ({ received, replay: new LogReplay(cluster.wal) }));
+    for (const other of others) cluster.standbys.set(`at-${other.received}`, other);
+    await world.sleep('1s');
+    primary.position = null;
+    await world.sleep('3s');
+    expect(copied).toEqual([[0, 10]]);
+    expect(others.map(({ replay }) => replay.isAheadOfFork)).toEqual([false, false, true]);
   }));

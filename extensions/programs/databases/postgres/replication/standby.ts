@@ -6,20 +6,12 @@ import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { DatabaseData } from '../database-data.ts';
 import type { DatabaseMachine } from '../machine.ts';
 import { REPLICATION_PORT, onPositions } from './cluster.ts';
-import type { Cluster } from './cluster.ts';
-import type { LogReplay } from './log-replay.ts';
+import type { Cluster, StandbyProgress } from './cluster.ts';
 import type { StandbySettings } from './options.ts';
 
 const HEARTBEAT_MICROS = 500_000;
 /** The number of missed heartbeats after which the standby reconnects. */
 const RECONNECT_AFTER = 4;
-
-/** What a standby keeps through crashes. */
-export interface StandbyProgress {
-  /** The WAL position that it has received. */
-  received: number;
-  readonly replay: LogReplay;
-}
 
 interface StandbyOptions {
   readonly cluster: Cluster;
@@ -67,7 +59,6 @@ export class Standby {
       this.missedHeartbeats = 0;
       if (position <= progress.received) return;
       progress.received = position;
-      cluster.received = Math.max(cluster.received, position);
       this.acknowledge();
       this.replayLater(settings.isSynchronous ? program.kernel.random.int(0, settings.maxLag) : 0);
     });
@@ -88,8 +79,8 @@ export class Standby {
   }
 
   private sendHeartbeat(): void {
-    const { cluster, program } = this.options;
-    if (cluster.promoted === program.name) return void this.socket.destroy();
+    const { cluster, program, progress } = this.options;
+    if (cluster.promoted === program.name || progress.replay.isAheadOfFork) return void this.socket.destroy();
     this.missedHeartbeats += 1;
     if (this.socket.destroyed || this.missedHeartbeats % RECONNECT_AFTER === 0) {
       this.socket.destroy();
@@ -123,15 +114,11 @@ export class Standby {
     if (progress.replay.add(position)) await data.serverFor('postgres', 'postgres');
   }
 
-  /**
-   * Replaces the primary, unless a recovery conflict still holds back a part of the received log. It first takes over what
-   * other standbys have received beyond that, because they could not follow a timeline that begins earlier.
-   */
+  /** Replaces the primary, unless a recovery conflict still holds back a part of the received log. */
   private async promote(): Promise<void> {
     const { cluster, settings, program, machine, data, progress, onPromotion } = this.options;
     const { kernel } = program;
     const server = cluster.hasData ? await data.serverFor('postgres', 'postgres') : null;
-    progress.received = cluster.received;
     await this.replay(progress.received);
     if (server !== null) await machine.settle(server);
     if (progress.replay.isBlocked || cluster.promoted !== null) return;
@@ -141,6 +128,11 @@ export class Standby {
       'warn',
       `promoted in place of ${settings.replicaOf}${lost > 0 ? `, without its last ${lost} bytes of WAL` : ''}`,
     );
+    for (const [name, { received, replay }] of cluster.standbys) {
+      replay.isAheadOfFork = received > progress.received;
+      if (replay.isAheadOfFork)
+        log('warn', `${name} has received more WAL, and cannot follow the new timeline`);
+    }
     moveAddress(kernel, kernel.nodes.indexOf(settings.replicaOf));
     if (server !== null) await progress.replay.promote(server, machine.sessions);
     cluster.continueOn(server);

@@ -56,8 +56,8 @@ export class WalArchive {
   }
 
   /** Extends the log of the server in `folder` from position `from` to exactly position `to`. */
-  copyTo(folder: string, from: number, to: number): void {
-    const { fork } = this;
+  copyTo(folder: string, from: number, to: number, staysOnOldTimeline = false): void {
+    const fork = staysOnOldTimeline ? null : this.fork;
     this.copySegments(folder, 1, from, Math.min(to, fork?.position ?? to));
     if (fork === null || to <= fork.position) return;
     const isFirst = !existsSync(join(folder, HISTORY));
