@@ -57,3 +57,9 @@ it.each([
 
   await expect(readMariadbRows(query, 'a', columns)).rejects.toMatchObject({ message });
 });
+
+it.each(['postgres', 'mariadb'] as const)('writes no value of %s as the directive of a migration', (kind) => {
+  const rows = [{ x: 'a\n-- Down Migration\nb ---> statement-breakpoint' }];
+  const tables = { a: JSON.stringify(kind === 'postgres' ? { text: rows } : rows) };
+  expect(refillStatements({ kind, tables }).join()).not.toMatch(/--|\n/);
+});

@@ -2,7 +2,12 @@ import type { DatabaseContents, PostgresRows } from './contents.ts';
 
 type MariadbRow = Readonly<Record<string, string | null | { readonly hex: string }>>;
 
-const postgresText = (text: string): string => `E'${text.replace(/['\\]/g, '$&$&')}'`;
+/** Formats a literal on one line and without `--`, so that no reader of SQL files takes a part of it for a directive. */
+const postgresText = (text: string): string =>
+  `E'${text
+    .replace(/['\\]/g, '$&$&')
+    .replaceAll('\n', '\\n')
+    .replace(/-(?=-)/g, '-\\')}'`;
 const postgresName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 const mariadbName = (name: string): string => `\`${name.replaceAll('`', '``')}\``;
 
