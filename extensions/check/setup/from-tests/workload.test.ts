@@ -137,3 +137,13 @@ it("sends the tests' own credentials if no request can be repeated to get them",
   expect(workload?.client).toEqual({ headers });
   expect(state).toBe(WITH_USER);
 });
+
+it('logs in with an email address if no tables are recorded', () => {
+  const json = { email: 'ann@a.example', password: 'a' };
+  const { workload } =
+    workloadOf([
+      recorded('POST /login', { json, cookie: 'sid=1', before: {} }),
+      recorded('POST /notes', { headers: { cookie: 'sid=1' }, before: {} }),
+    ]) ?? {};
+  expect(workload?.client).toEqual({ login: { method: 'POST', url: '/login', json } });
+});

@@ -45,9 +45,11 @@ export function workloadOf(
   );
   const keys = [...[...schemas].join('\n').matchAll(UNIQUE_KEY)];
   const unique = new Set(keys.flatMap(([, columns = '']) => columns.match(/\w+/g) ?? []).map(plainName));
+  // Without tables, nothing shows whether the email address of a login has been stored before.
   const isRepeatable = (each: Exchange): boolean =>
+    tablesBefore(each)?.length === 0 ||
     JSON.stringify(mapJson(each.json, (value, key) => freshValue(value, key, each, unique))) ===
-    JSON.stringify(each.json);
+      JSON.stringify(each.json);
   const { login, headers, first } = sessionOf(exchanges, isRepeatable);
   const others = exchanges.filter(
     ({ recorded: { path } }) => path !== login?.recorded.path && !LOGOUT.test(path),
@@ -124,10 +126,13 @@ function freshValue(value: unknown, key: string, exchange: Exchange, unique: Rea
   if (typeof value !== 'string' || isId(value) || !isWrite(exchange)) return value;
   const [, domain] = EMAIL.exec(value) ?? [];
   if (domain === undefined && !unique.has(plainName(key))) return value;
-  const tables = Object.values(exchange.recorded.before ?? {}).flatMap((contents) =>
-    Object.values(contents.tables),
-  );
-  return tables.some((table) => table.includes(JSON.stringify(value))) ? value : `{unique}${domain ?? ''}`;
+  const isStored = tablesBefore(exchange)?.some((table) => table.includes(JSON.stringify(value))) ?? false;
+  return isStored ? value : `{unique}${domain ?? ''}`;
+}
+
+/** The rows of each table before a request; null if a lock has kept them from being recorded. */
+function tablesBefore({ recorded: { before } }: Exchange): readonly string[] | null {
+  return before && Object.values(before).flatMap(({ tables }) => Object.values(tables));
 }
 
 /** Replaces each string and number in JSON. `key` is the name of its field, or of the array that holds it. */
