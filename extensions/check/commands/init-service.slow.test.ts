@@ -86,7 +86,7 @@ it('writes a system from a run of the tests, whose first seed logs in and writes
   expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
   expect(sandbox.stdout).toMatch(/work .*\d\d+ (?:rows written )?to notes/);
   expect(sandbox.stdout).not.toMatch(/× 40\d/);
-  const committed = ['system.ts', 'from-tests/schema.sql', 'from-tests/rows.sql'];
+  const committed = ['system.ts', 'from-tests/schema.sql'];
   const text = committed.map((file) => readFileSync(pathOf(`lockstep/${file}`), 'utf8')).join('');
   expect(text).toContain('http://service:4100/notes/{notes.note.id}');
   expect(text).not.toMatch(/x7Kq92LmPz41|Zr8vB3nQ5wT1/);

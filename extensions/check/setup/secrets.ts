@@ -1,4 +1,5 @@
 import type { Variables } from '../project/env-file.ts';
+import type { Workload } from './from-tests/workload.ts';
 import { maskText } from '../../../platform/secrets/secrets.ts';
 import { MIN_SECRET_LENGTH, partsOf } from '../../../platform/secrets/recognise.ts';
 
@@ -10,6 +11,8 @@ const PLACEHOLDER = 'app';
 const URL_PASSWORD = /^(\w+(?:\+\w+)?:\/\/[^:/]*:)([^/]+)(?=@)/;
 const QUERY_PASSWORD = /([?&]password=)([^&]+)/;
 const SERVER_URL = /^(?:postgres(?:ql)?|mysql2?|mariadb|rediss?|smtps?):\/\//;
+/** Matches the placeholder for a login's token, which is in the position of a credential. */
+const TOKEN = /\{[\w$.]+\}$/;
 
 /** The secrets among the variables of a file that is not meant to be committed, even those that are too common to mask. */
 export function secretsIn(variables: Variables): readonly string[] {
@@ -45,15 +48,20 @@ export function withoutSecrets(
 }
 
 /** The strings of a workload that have a credential, each with the name of a variable for it. */
-export function credentialsIn(workload: object): Variables {
-  const found = new Set<string>();
+export function credentialsIn(workload?: Workload): Variables {
+  const found = new Set(Object.values(workload?.client.headers ?? {}).filter((value) => !TOKEN.test(value)));
   JSON.stringify(workload, (_key, value: unknown) => {
-    // The placeholder of a token is in the position of a credential.
-    const text = typeof value === 'string' ? value.replace(/\{[\w$.]+\}$/, '') : '';
+    const text = typeof value === 'string' ? value.replace(TOKEN, '') : '';
     if (maskText(text) !== text) found.add(value as string);
     return value;
   });
-  return Object.fromEntries([...found].map((value, at) => [`TEST_SECRET_${at + 1}`, value]));
+  return Object.fromEntries([...found].map((value, at) => [`TEST_SECRET_${at + 1}`, storedForm(value)]));
+}
+
+/** Percent-encodes a value that an env file would change, because it has a carriage return or cannot be quoted. */
+export function storedForm(value: string): string {
+  const isChanged = value.includes('\r') || (value.includes("'") && value.includes('`'));
+  return isChanged ? encodeURIComponent(value.toWellFormed()) : value;
 }
 
 /** The text of a `.env` file that dotenv reads back as these variables. */

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ProgramError } from '../../programs/api/project.ts';
 import { NoViewError } from '../../programs/api/sandbox.ts';
@@ -9,6 +9,7 @@ import type { Host } from '../../../runner/host/host.ts';
 import { loadSystem } from '../../../runner/system/load-system.ts';
 import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
 import { readEnvFile } from '../project/env-file.ts';
+import { readProjectFile } from '../project/text-file.ts';
 import { showingMigrations } from '../record/command-output.ts';
 import { partsOf } from '../record/real-service.ts';
 import { StaleBuildError, expectCurrentBuild } from '../record/stale-build.ts';
@@ -196,20 +197,23 @@ async function observeStart(
   return { observed: null, failures };
 }
 
-/** Overwrites a system file. Variables with secrets go into a local env file, which Git is told to ignore. */
-function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
+/** Overwrites a system file. Variables with secrets are appended to a local env file, which Git is told to ignore. */
+export function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
   const { env, localEnv: variables } = withoutSecrets(guess.env, guess.secrets);
   const workload = guess.workload && withOrigin(guess.workload, `http://service:${guess.port}`);
-  const credentials = credentialsIn(workload ?? {});
+  const credentials = credentialsIn(workload);
   const localEnv = { ...variables, ...credentials };
   const folder = dirname(SYSTEM_FILE);
   const hasLocal = Object.keys(localEnv).length > 0;
   if (hasLocal) {
     const ignoreFile = resolve(directory, folder, '.gitignore');
-    const ignored = existsSync(ignoreFile) ? readFileSync(ignoreFile, 'utf8') : '';
+    const ignored = readProjectFile(ignoreFile) ?? '';
     if (!ignored.split('\n').includes(LOCAL_ENV_FILE))
       writeFileWhole(ignoreFile, `${LOCAL_ENV_FILE}\n${ignored}`);
-    writeFileWhole(resolve(directory, folder, LOCAL_ENV_FILE), envFileText(localEnv), 'private');
+    const path = resolve(directory, folder, LOCAL_ENV_FILE);
+    const [text, existing] = [(readProjectFile(path) ?? '').replace(/[^\n]$/, '$&\n'), readEnvFile(path)];
+    const added = Object.entries(localEnv).filter(([name, value]) => existing[name] !== value);
+    writeFileWhole(path, text + envFileText(Object.fromEntries(added)), 'private');
   }
   const envFiles = [...guess.envFiles, ...(hasLocal ? [join(folder, LOCAL_ENV_FILE)] : [])];
   writeFileWhole(

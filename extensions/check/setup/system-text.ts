@@ -2,7 +2,7 @@ import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
 import { NODE_NAMES } from './guess.ts';
 import type { Guess } from './guess.ts';
-import { LOCAL_ENV_FILE } from './secrets.ts';
+import { LOCAL_ENV_FILE, storedForm } from './secrets.ts';
 
 const FUNCTIONS: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
@@ -20,8 +20,10 @@ const listed = (texts: readonly string[]): string =>
 /** Formats JSON as an expression. A string that is the value of one of the `credentials` becomes a reference to it. */
 function expressionOf(value: unknown, credentials: Variables): string {
   if (typeof value === 'string') {
-    const name = Object.keys(credentials).find((each) => credentials[each] === value);
-    return name === undefined ? quoted(value) : `local.${name}!`;
+    const stored = storedForm(value);
+    const name = Object.keys(credentials).find((each) => credentials[each] === stored);
+    if (name === undefined) return quoted(value);
+    return stored === value ? `local.${name}!` : `decodeURIComponent(local.${name}!)`;
   }
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map((each) => expressionOf(each, credentials)).join(', ')}]`;

@@ -1,5 +1,4 @@
 import { dirname, join, resolve } from 'node:path';
-import { maskText } from '../../../../platform/secrets/secrets.ts';
 import type { LoadedSystem } from '../../../../runner/backend/loaded-system.ts';
 import { writeFileWhole } from '../../../../runner/files/output-file.ts';
 import { CommandError } from '../../../../runner/host/command-error.ts';
@@ -51,7 +50,11 @@ export async function learnFromTests(
 }
 
 /** Writes the schema and the rows of an SQL database into the system's folder, and returns the paths of these files. */
-function writeTables(contents: DatabaseContents, folder: string, directory: string): readonly string[] {
+export function writeTables(
+  contents: DatabaseContents,
+  folder: string,
+  directory: string,
+): readonly string[] {
   const schemaFile = join(folder, 'from-tests', 'schema.sql');
   writeFileWhole(resolve(directory, schemaFile), `${HEADING}\n${contents.schema}`);
   const filled = Object.entries(contents.tables).filter(([, rows]) => rows !== '[]');
@@ -66,23 +69,8 @@ function writeTables(contents: DatabaseContents, folder: string, directory: stri
       ([name, last]) => `select setval('${name.replaceAll("'", "''")}', ${last})`,
     ),
   ];
-  // Git ignores the folder of the recording.
-  const isPrivate = filled.some(([, rows]) => hasCredential(rows));
-  const rowsFile = join(folder, isPrivate ? 'recorded' : 'from-tests', 'rows.sql');
-  writeFileWhole(
-    resolve(directory, rowsFile),
-    `${HEADING}\n${statements.join(';\n')};\n`,
-    isPrivate ? 'private' : 'public',
-  );
+  // Any row may be private, and Git ignores the folder of the recording.
+  const rowsFile = join(folder, 'recorded', 'rows.sql');
+  writeFileWhole(resolve(directory, rowsFile), `${HEADING}\n${statements.join(';\n')};\n`, 'private');
   return [schemaFile, rowsFile];
-}
-
-/** Whether a value in the JSON of rows has a known secret. The hash of a password is none. */
-function hasCredential(rows: string): boolean {
-  let isFound = false;
-  JSON.parse(
-    rows,
-    (_key, value: unknown) => (isFound ||= typeof value === 'string' && maskText(value) !== value),
-  );
-  return isFound;
 }

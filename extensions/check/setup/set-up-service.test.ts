@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { runInNewContext } from 'node:vm';
+import { expect, it } from 'vitest';
+import { noteCredentials } from '../../../platform/secrets/secrets.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
+import { NO_PROGRESS } from '../../../runner/host/progress.ts';
+import type { Workload } from './from-tests/workload.ts';
+import { guessService } from './guess-service.ts';
+import { write } from './set-up-service.ts';
+
+/** Writes a system twice, as the command does. Returns its files, and the options that its client gets. */
+function written(client: Workload['client'], files = {}) {
+  const directory = temporaryProject({ 'package.json': {}, ...files });
+  const guess = { ...guessService(directory), workload: { client, requests: [] } };
+  for (const port of [3000, 4100]) write({ ...guess, port }, { directory, progress: NO_PROGRESS });
+  const read = (file: string): string => readFileSync(join(directory, 'lockstep', file), 'utf8');
+  const [system, local] = [read('system.ts'), read('local.env')];
+  const expression = /httpClient(\(.*\)),/.exec(system)?.[1]?.replaceAll('!', '') ?? '';
+  return { system, local, options: runInNewContext(expression, { local: parseEnv(local) }) as unknown };
+}
+
+it("keeps each of the client's headers out of the system, unless it has a placeholder", () => {
+  const headers = { 'x-admin-key': 'f3a9c1d27be84a60b5d1', 'x-session': 'ann', 'x-auth': 'Token {jwt}' };
+  const { system, options } = written({ headers });
+  expect(system).not.toMatch(/f3a9c1d27be84a60b5d1|'ann'/);
+  expect(system).toContain('Token {jwt}');
+  expect(options).toEqual({ headers });
+});
+
+it('keeps the lines of an existing local env file', () => {
+  const own = '# This is mine.\nREGION=eu';
+  const { local } = written(
+    { headers: { authorization: 'Bearer k7Pq2xLm9Zt4' } },
+    { 'lockstep/local.env': own },
+  );
+  expect(local).toBe(`${own}\nTEST_SECRET_1='Bearer k7Pq2xLm9Zt4'\n`);
+});
+
+it.each([
+  '--b\r\nContent-Disposition: form-data; name="password"\r\n\r\nZr8vB3nQ5wT1\r\n--b--\r\n',
+  '{"password":"Zr8vB3nQ5wT1","note":"it\'s `#1`"}',
+])('reads the body %j back whole', (body) => {
+  // The recorder does this for each request.
+  noteCredentials(JSON.stringify({ body }), true);
+  const { system, options } = written({ login: { method: 'POST', url: '/login', body } });
+  expect(system).not.toContain('Zr8vB3nQ5wT1');
+  expect(options).toMatchObject({ login: { body } });
+});
