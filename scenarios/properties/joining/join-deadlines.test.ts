@@ -8,17 +8,23 @@ const deadlinesOf = ({ world, report, connectivity }: Bench) =>
 
 testCases(
   'requires a timely response that explains a refusal',
-  { id: 7, stopped: 1, logged: 'TIMEOUT', refusal: { code: 'TIMEOUT', found: 'x', remedy: 'Do y.' } },
+  {
+    node: 0,
+    id: 7,
+    stopped: 1,
+    logged: 'TIMEOUT',
+    refusal: { code: 'TIMEOUT', found: 'x', remedy: 'Do y.' },
+  },
   (s, bench) => {
     const deadlines = deadlinesOf(bench);
-    deadlines.onRequest(0, 7, 3);
+    deadlines.onRequest(s.node, 7, 3);
     bench.connectivity.time.onStop(s.stopped);
     deadlines.onJoinEnd(0, partial({ join: 1, node: 3, outcome: s.logged }));
     deadlines.onResponse(0, s.id, partial({ outcome: { kind: 'refused', refusal: s.refusal } }));
     bench.runUntil(9 * SECOND);
   },
   [
-    [SILENT, {}, { stopped: 0, id: 8 }],
+    [SILENT, {}, { stopped: 0, id: 8 }, { node: 4, id: 8 }],
     ['at 2000002: join-bounded', { id: 8 }],
     ['no log line [', { logged: 'NO_LEADER' }],
     ["hint 'Do y.' [", { 'refusal.found': '' }],

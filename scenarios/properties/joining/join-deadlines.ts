@@ -49,7 +49,8 @@ export class JoinDeadlines {
   /** Starts the deadline of a join request that a node has received. */
   onRequest(node: number, id: number, target: number): void {
     this.requests.set(id, { target, requestedAt: this.view.now });
-    this.responses.start(this.expectResponse(node, id, target), id);
+    // The controller of the foreign cluster only responds to checks.
+    if (this.view.isMember(node)) this.responses.start(this.expectResponse(node, id, target), id);
   }
 
   /** Ends the deadline of a join request, and checks that a refusal was logged and explained. */

@@ -139,7 +139,7 @@ class OperatingMonitor implements ClusterMonitor {
       leaderAtRequest: this.leaders.terms.get(this.leaders.highestTerm) ?? -1,
       termAtRequest: this.leaders.highestTerm,
     });
-    this.waits.start(this.expectResponse(node, id, body.wish), id);
+    if (this.view.isMember(node)) this.waits.start(this.expectResponse(node, id, body.wish), id);
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
