@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -63,6 +64,11 @@ export class BalancedCluster {
    */
   static async start(options: BalancedClusterSettings): Promise<BalancedCluster> {
     const { settings, lines, network, edit, relay } = options;
+    // The first command in a checkout bundles it. Otherwise, every controller would, while the time for its start runs.
+    for (const checkout of new Set([inRepository('.'), ...Object.values(options.checkouts ?? {})])) {
+      const [node, ...argv] = commandLineOf(checkout, ['--version']);
+      execFileSync(node, argv);
+    }
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
     const cluster = new BalancedCluster(folder, options);
     const ports = await availablePorts(CONTROLLERS.flatMap(() => [0, 0]));
