@@ -7,6 +7,7 @@ import { PrivateNetwork } from '../../../extensions/live/testing/private-network
 import type { StoreEvent } from '../../../extensions/live/testing/recorded-client.ts';
 import { RecordedLoad } from '../../../extensions/live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
+import { until } from '../testing/until.ts';
 
 /** Followers detect a failed leader after 0.5 to 1.5 s. */
 const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
@@ -42,14 +43,17 @@ const verdictOf = (history: readonly StoreEvent[]): string =>
 
 /** No acknowledged write is lost, and none is read after a later one. */
 async function expectLinearizable(): Promise<void> {
-  await load.stop();
   const { history } = load;
+  await until(
+    () => history.find((event) => event.kind === 'ok' && event.output === true) ?? null,
+    () => 'no client has swapped a value',
+  );
+  await load.stop();
   expect(checkLinearizability(compareAndSetRegister, history)).toMatchObject({ verdict: 'linearizable' });
   // Every retried request eventually gets a response.
   const repeated = history.filter(({ process }) => / [12]$/.test(String(process)));
   expect(new Set(repeated.map(({ kind }) => kind))).toEqual(new Set(['invoke', 'ok']));
-  // Some values were swapped, and the check detects a single wrong response.
-  expect(history.some((event) => event.kind === 'ok' && event.output === true)).toBe(true);
+  // The check detects a single wrong response.
   const last = history.length - 1;
   const wrong = history.map((event, at) => (at === last ? { ...event, output: 1 } : event));
   expect(verdictOf(wrong as readonly StoreEvent[])).toBe('not-linearizable');
