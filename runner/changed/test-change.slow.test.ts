@@ -52,6 +52,23 @@ it('a stored scenario finds a bug that seeds miss, with all properties', async (
   expect(project.stdout).toContain('VIOLATED  natural');
 });
 
+it('fails on an observed failure, which violates no property', async () => {
+  const app = (status: number) => `import { createServer } from 'node:http';
+    createServer(({ url }, response) => response.writeHead(url === '/' ? 200 : ${status}).end()).listen(80);`;
+  const system = `import { defineSystem, httpClient, program } from 'lockstep';
+    export default defineSystem({
+      nodes: { app: program('./app.mjs'), ann: httpClient() },
+      requests: { ann: [{ url: 'http://app/' }, { url: 'http://app/admin', expectedStatus: 403 }] },
+      faults: [],
+      duration: '5s',
+    });`;
+  project.write({ 'web/app.mjs': app(403), 'web/system.ts': system });
+  project.release('second');
+  project.write({ 'web/app.mjs': app(200) });
+  expect(await project.lockstep('--system', 'project/web/system.ts', '--seeds', '1..2', '--changed')).toBe(1);
+  expect(project.stdout).toContain('(expecting 403)');
+});
+
 it('passes if every changed branch has run', async () => {
   project.write({ 'counter.ts': counter({ add: 'count + 2' }) });
   expect(await changed()).toBe(0);

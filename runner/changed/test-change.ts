@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { PointTally, coverageSummary } from '../../reports/index.ts';
+import { PointTally, coverageSummary, runVerdict } from '../../reports/index.ts';
 import type { ChangeSummary, Seed } from '../../reports/index.ts';
 import { isExclusion } from '../../sim/checks/property/property-selection.ts';
 import { openSystemOf } from '../backend/expect-mutants.ts';
@@ -112,7 +112,8 @@ export async function testChange(
         yieldNow,
         wantsFiles: () => false,
       });
-      if (report.result.violation !== null) return { options, seed, passed: counts.stored + counts.seeds };
+      if (runVerdict(report).outcome === 'violated')
+        return { options, seed, passed: counts.stored + counts.seeds };
       counts[candidate.seed === undefined ? 'stored' : 'seeds'] += 1;
       if (reached === undefined) continue;
       tally.add(reached);
