@@ -19,15 +19,22 @@ interface Extent {
   readonly isWhole: boolean;
 }
 
-/** Returns the obligations that count against these runs. Other shards may meet what one has not, or refute its suspicion. */
+/**
+ * Returns the obligations that count against these runs. Other shards may meet what one has not. They may also refute a
+ * suspicion that it has confirmed, which therefore only makes it incomplete.
+ */
 export function openObligations(
   obligations: readonly ObligationResult[] | undefined,
   { isShard, isWhole }: Extent,
 ): readonly ObligationResult[] {
-  return (obligations ?? []).filter(({ isMet, isWarning, isFinal, isFailure, suspicion, needsCampaign }) => {
+  const open = (obligations ?? []).filter(({ isMet, isWarning, isFinal, isFailure, needsCampaign }) => {
     if (isMet || isWarning === true) return false;
-    if (isFailure === true) return !isShard || suspicion === undefined;
+    if (isFailure === true) return true;
     return (isFinal === true || !isShard) && (isWhole || needsCampaign !== true);
+  });
+  return open.map((each) => {
+    const { isFailure: _, ...doubt } = each;
+    return isShard && each.suspicion !== undefined ? doubt : each;
   });
 }
 
