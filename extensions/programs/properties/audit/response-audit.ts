@@ -3,6 +3,7 @@ import type { ObligationResult } from '../../../../sim/index.ts';
 import { doubt, warning } from '../../../../sim/checks/property/obligations.ts';
 import type { Audit } from '../../../../sim/runs/results/audit.ts';
 import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import { isEngineError } from '../../runtime/tolerated-errors.ts';
@@ -20,9 +21,16 @@ import {
 } from './lasting-refusals.ts';
 import type { Completed } from './lasting-refusals.ts';
 
+const UNAUTHORIZED = 401;
+
+/** A response, and whether its client may have added credentials to a request that expects 401. */
+interface Audited extends Completed {
+  readonly hasCredentials: boolean;
+}
+
 /** Compares the responses of a run with what the definition says about them: expected statuses, `isServed` and timeouts. */
 export function responseAudit(run: AuditedRun): Audit {
-  const completed: Completed[] = [];
+  const completed: Audited[] = [];
   return {
     watches: [
       (view) => {
@@ -32,7 +40,18 @@ export function responseAudit(run: AuditedRun): Audit {
           const { status } = Object(operation.response) as HttpResponse;
           if (isServed(operation.response) === null) return;
           const faultsEndAt = periods.endOfFaultsBefore(view.now);
-          completed.push({ ...operation, status, precedesFaults: !undisturbed.hasFault, faultsEndAt });
+          const { node, request } = operation;
+          const hasCredentials =
+            isFetch(request) &&
+            request.expectedStatus === UNAUTHORIZED &&
+            programOf(view.state(node))?.httpSession?.mayAuthenticate(request) === true;
+          completed.push({
+            ...operation,
+            status,
+            precedesFaults: !undisturbed.hasFault,
+            faultsEndAt,
+            hasCredentials,
+          });
         });
         return { parts: [periods, undisturbed, responses] };
       },
@@ -68,7 +87,7 @@ function expectedStatusOf({ request }: Operation): number | undefined {
 
 /** A request that is meant to be rejected has succeeded. That is a failure if it is meant to be denied. */
 function unexpectedSuccesses(
-  completed: readonly Completed[],
+  completed: readonly Audited[],
   { input }: AuditedRun,
 ): readonly ObligationResult[] {
   const found = completed.flatMap((each): [string, ObligationResult][] => {
@@ -76,6 +95,11 @@ function unexpectedSuccesses(
     if (expected === undefined || expected === TOO_MANY_REQUESTS || (each.status ?? Infinity) >= 300)
       return [];
     const id = `${kindOf(each.request)} (expecting ${expected})`;
+    if (each.hasCredentials) {
+      const reason = `because it got ${each.status} with the credentials that its client adds`;
+      const advice = 'Send it from a client without a login, such as httpClient({ cookies: false }).';
+      return [[`${id}, ${reason}`, doubt(id, reason, advice)]];
+    }
     const remedy = 'To require a status other than 401 or 403, check the responses with always(…).';
     const unmet = { id, isMet: false };
     return DENIALS.includes(expected)

@@ -14,6 +14,11 @@ interface Cookie {
 export class CookieJar {
   private readonly cookies = new Map<string, Cookie>();
 
+  /** Whether the jar has ever stored a cookie. */
+  get isUsed(): boolean {
+    return this.cookies.size > 0;
+  }
+
   /** Stores the cookie from a `Set-Cookie` header. `now` is in milliseconds since the Unix epoch. */
   store(header: string, url: URL, now: number): void {
     const [pair = '', ...rest] = header.split(';');

@@ -74,6 +74,14 @@ export class HttpSession {
     this.jar = jar;
   }
 
+  /** Whether the session may add a token, a header or a cookie that the request does not replace with its own. */
+  mayAuthenticate(request: HttpRequest): boolean {
+    const { login, headers = login === undefined ? {} : { authorization: '' } } = this.options;
+    const own = Object.keys(request.headers ?? {}).map((name) => name.toLowerCase());
+    const added = [...Object.keys(headers), ...(this.jar?.isUsed === true ? ['cookie'] : [])];
+    return added.some((name) => !own.includes(name.toLowerCase()));
+  }
+
   /** Sends a request with the session's headers, after a login if one is due. */
   send(request: HttpRequest, send: Send): ReturnType<Send> {
     const { login, headers } = this.options;
