@@ -211,6 +211,53 @@ it('the entry for one lasting refusal does not accept another status', async () 
   });
 });
 
+it('the entry for one error of faulty code does not accept another in the same file', async () => {
+  const { acceptable } = await campaignOf(killedAt('3'), failingAfterRestart('null.total'));
+  const parts = `${killedAt('3')}, ${accepting(acceptable)}`;
+  expect(await campaignOf(parts, failingAfterRestart('null.price'))).toMatchObject({
+    outcome: 'violated',
+    acceptable: [expect.stringMatching(/^observed .* of GET http:\/\/app\/ from .*app\.mjs \(.*'price'/)],
+  });
+});
+
+it('a TypeError after a command that the simulation lacks is no failure', async () => {
+  const app = server(
+    "try { if (count === 2) spawnSync('git', ['describe']).stdout.toString(); } catch (error) { console.error(error); status = 500; }",
+    "import { spawnSync } from 'node:child_process';",
+  );
+  expect(await campaignOf('...service', app)).toMatchObject({
+    // No run has decided `no-server-errors`, which is required.
+    outcome: 'vacuous',
+    observed: '',
+    undecided: expect.stringContaining('which followed something that is not simulated') as string,
+  });
+});
+
+it.each([
+  ['a token', '{ login: get }', 'expectedStatus: 401', 'incomplete'],
+  ['a cookie', '{}', 'expectedStatus: 401', 'incomplete'],
+  ['nothing', '{ cookies: false }', 'expectedStatus: 401', 'violated'],
+  [
+    'a token that it replaces',
+    '{ login: get, cookies: false }',
+    "expectedStatus: 401, headers: { Authorization: 'x' }",
+    'violated',
+  ],
+  ['a token without the right', '{ login: get }', 'expectedStatus: 403', 'violated'],
+])('judges a granted request to which its client adds %s', async (_name, options, fields, outcome) => {
+  const parts = `...serviceOf(program('./app.mjs'), { ann: httpClient(${options}) }), requests: { ann: [get, { url: 'http://app/me', ${fields} }] }`;
+  const result = await campaignOf(parts, server("response.setHeader('set-cookie', 'sid=1')"));
+  expect(result.outcome).toBe(outcome);
+  expect(result.undecided.includes('the credentials that its client adds')).toBe(outcome === 'incomplete');
+});
+
+it('a shard is incomplete if it has confirmed a lasting refusal', async () => {
+  expect(await campaignOf(killedAt('3'), forgetful(401), undefined, '--shard', '1/2')).toMatchObject({
+    outcome: 'incomplete',
+    acceptable: ['observed the status 401 of GET http://app/'],
+  });
+});
+
 it('the entry for one undecided check does not accept another of the same property', async () => {
   const parts =
     "...service, requests: { ann: [get, { url: 'http://app/version' }, { url: 'http://app/tag' }] }";
