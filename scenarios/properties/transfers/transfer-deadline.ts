@@ -81,13 +81,13 @@ export class TransferDeadline {
       return state !== undefined && this.latest[node] === begun ? transferOf(state) : null;
     };
     const since = yield* waits.untilOverdue(node, this.timeout, () => {
+      this.report.exercise('transfer-ends');
       // A transfer can time out and start again in the same step, so that only the log shows the gap.
       if (ongoing() !== null) return Math.max(beganAt, this.loggedAt[node] ?? 0);
       const isOwed =
         this.pendingRequests.has(begun.request) || awaitsEndedTransfer(asController(view.state(node)));
       return isOwed ? beganAt : null;
     });
-    this.report.exercise('transfer-ends');
     const [state, transfer] = [asMember(view.state(node)), ongoing()];
     if (since === null || state === undefined) return;
     this.report.violate('transfer-ends', {
