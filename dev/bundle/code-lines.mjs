@@ -1,6 +1,6 @@
 /**
  * Returns the lines of a script or module, each with the columns at which its code starts and ends. Only spaces and comments are
- * outside them. The spaces in a literal count as code.
+ * outside them. The spaces in a literal count as code. In a line's `mask`, comments are spaces, and literals are letters.
  *
  * @param {string} code
  */
@@ -21,6 +21,6 @@ export async function linesOf(code) {
   const masks = (masked + code.slice(copied)).split('\n');
   return code.split('\n').map((text, line) => {
     const mask = masks[line] ?? '';
-    return { text, start: mask.length - mask.trimStart().length, end: mask.trimEnd().length };
+    return { text, mask, start: mask.length - mask.trimStart().length, end: mask.trimEnd().length };
   });
 }

@@ -38,3 +38,14 @@ it('maps each name to its place in the source', async () => {
     [1, 0],
   ]);
 });
+
+it('removes the spaces after commas outside literals, and maps what follows them', async () => {
+  const source = 'g("a, b", c, d);';
+  const { code, map: original } = await transform(source, { sourcemap: true });
+
+  const { script, map } = await compacted(code, original);
+
+  const [segments = []] = decode((JSON.parse(map) as { mappings: string }).mappings);
+  expect(script.trim()).toBe('g("a, b",c,d);');
+  expect(segments).toContainEqual([script.indexOf('d'), 0, 0, source.indexOf('d')]);
+});
