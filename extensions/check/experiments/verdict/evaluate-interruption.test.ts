@@ -107,7 +107,7 @@ it.each<[string, Case, string[]]>([
     ['major half-done'],
   ],
   [
-    'a new row that the retry goes on to use',
+    'a new row that the retry then uses',
     { ...order, seen: failed([rows('orders', 1)]), retried: retry(200, order.once) },
     ['doubtful half-done'],
   ],

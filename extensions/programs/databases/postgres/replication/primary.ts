@@ -80,7 +80,7 @@ export class Primary implements ReplicationRole {
   private release(): void {
     const { cluster, program, held } = this;
     if (cluster.isFenced(program.name)) return;
-    // A standby that cannot follow would hold them for ever.
+    // A standby that cannot follow would hold them forever.
     const synchronous = [...standbysOf(program, this.name)].filter(
       ([name, { isSynchronous }]) =>
         isSynchronous && name !== program.name && cluster.standbys.get(name)?.replay.isAheadOfFork !== true,
