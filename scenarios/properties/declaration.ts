@@ -53,6 +53,21 @@ export function declared<const Id extends string>(
   return properties.map((property) => ({ ...family, ...property }));
 }
 
+/** The requirements of Raft's safety and liveness. */
+export const RAFT_REQUIREMENTS: readonly string[] = ['C4', 'S0.7'];
+
+function ofKind<Kind extends PropertyInfo['kind']>(kind: Kind) {
+  return <const Id extends string>(id: Id, sentence: string, requirements = RAFT_REQUIREMENTS) =>
+    ({ id, sentence, requirements, kind }) as const;
+}
+
+/** Describes an invariant. */
+export const always = ofKind('always');
+/** Describes a property with a deadline. */
+export const eventually = ofKind('eventually');
+/** Describes a situation that a campaign should reach at least once. */
+export const sometimes = ofKind('sometimes');
+
 /** Returns a property as a scenario sees it: one that applies only if it is named is like any other once it is. */
 export function asNamedIn<P extends PropertyInfo>(named: readonly string[], property: P): P {
   const isNamed = property.onlyIfNamed === true && named.includes(property.id);
