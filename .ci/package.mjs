@@ -106,7 +106,7 @@ try {
   writeIn('ring.test.ts', pageBlock('ring.test.ts'));
   writeIn('ring-seeds.ts', RING_SEEDS);
   writeIn('member.ts', MEMBER);
-  writeIn('leader-online.ts', pageBlock('leader-online.ts', 'docs/cluster/controllers.md'));
+  writeIn('leader-online.ts', pageBlock('leader-online.ts', 'docs/cluster/own-properties.md'));
   const keptGate = 'dev/released/63c6cb2c/project/manual/controllers/leader-online.test.ts';
   writeIn('leader-online.test.ts', readFileSync(keptGate, 'utf8'));
   const compilerOptions = {
@@ -270,7 +270,7 @@ function writeIn(file, text) {
 }
 
 /** @param {string} file */
-function pageBlock(file, page = 'docs/reference/testing-reference.md') {
+function pageBlock(file, page = 'docs/guides/fast-check.md') {
   const start = `<!-- file: ${file} -->`;
   const [, code] =
     readFileSync(page, 'utf8')

@@ -1,5 +1,5 @@
 /**
- * The built-in cluster of controllers, for properties of your own. See docs/cluster/controllers.md.
+ * The built-in cluster of controllers, for properties of your own. See docs/cluster/own-properties.md.
  *
  * ```ts
  * import { always } from 'lockstep';

@@ -1,5 +1,5 @@
 /**
- * Simulations as vitest tests, and fast-check arbitraries for their inputs. See docs/your-code/testing.md.
+ * Simulations as vitest tests, and fast-check arbitraries for their inputs. See docs/guides/ci.md.
  *
  * ```ts
  * import { gate } from 'lockstep/vitest';

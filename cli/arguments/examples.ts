@@ -27,7 +27,7 @@ export const EXAMPLES = withActualCommand(`Examples:
   npm run sim -- --seed 1 --scenario slow-network --config ctrl1.yaml
                                                    test your controllers' settings
   npm run -s sim -- --seeds 1..200 --json          machine-readable output
-  npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/reference/testing-reference.md)
+  npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/results.md)
   npm run sim -- --seeds 1..50 --mutant no-noop    check that a known bug is found
 
 When a property is violated, Lockstep prints the expected and actual values, the events that led to

@@ -89,14 +89,14 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       new Option(
         '--changed [REF]',
-        `test the code that differs from a git commit, with the stored scenarios and seeds that reach it (default: the uncommitted work or the last commit, and --seeds ${DEFAULT_CHANGE_SEEDS}; see docs/your-code/coverage.md)`,
+        `test the code that differs from a git commit, with the stored scenarios and seeds that reach it (default: the uncommitted work or the last commit, and --seeds ${DEFAULT_CHANGE_SEEDS}; see docs/guides/coverage.md)`,
       ),
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),
       new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge)'),
       new Option(
         '--queue <URL>',
-        'distribute the runs to workers on other machines (see docs/reference/testing-reference.md)',
+        'distribute the runs to workers on other machines (see docs/guides/many-machines.md)',
       ),
     ],
     'Options for failures:': [
@@ -116,7 +116,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option('--trace', 'write the trace even if the run passes'),
       new Option(
         '--coverage',
-        'report the code that no run has reached, and write LCOV (see docs/your-code/coverage.md)',
+        'report the code that no run has reached, and write LCOV (see docs/guides/coverage.md)',
       ),
       new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
       new Option('--require-complete', 'exit with 4 if the verdict is INCOMPLETE'),

@@ -10,7 +10,7 @@ it("shows the verdict on the guide's haproxy.cfg", async () => {
   onTestFinished(() => sandbox.remove());
   writeFileSync(
     join(sandbox.directory, 'haproxy.cfg'),
-    block('haproxy.cfg', manual.get('docs/cluster/configuration.md')),
+    block('haproxy.cfg', manual.get('docs/cluster/haproxy.md')),
   );
   await sandbox.run(createBackend(sandbox.host()), 'check-config', 'haproxy.cfg');
   expect(sandbox.stdout.split('\n')[0]).toBe(transcript('check haproxy.cfg')[0]);

@@ -7,7 +7,7 @@ import { readArguments } from '../../cli/testing/read-arguments.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
 import { projectFiles } from './testing/project-files.ts';
-import { ROOT, block, manual, readme, timeless, transcript } from './testing/readme.ts';
+import { ROOT, anchorsOf, block, manual, readme, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/)]);
@@ -27,17 +27,6 @@ const PARSED_ONLY = new Set([
   'service',
   '--changed',
 ]);
-
-/** Returns the anchors that GitHub generates for a page's headings. */
-function anchorsOf(page: string): readonly string[] {
-  const prose = page.replace(/^```[^]*?^```/gm, '');
-  return [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => {
-    return heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-');
-  });
-}
 
 /** Returns the broken links of a page. */
 function brokenLinks(path: string, page: string): readonly string[] {
@@ -146,7 +135,7 @@ describe('the README and the manual', () => {
   });
 
   it('list every exit code', () => {
-    const rows = [...(manual.get('docs/your-code/testing.md') ?? '').matchAll(/^\| `(\d+)` /gm)];
+    const rows = [...(manual.get('docs/results.md') ?? '').matchAll(/^\| `(\d+)` /gm)];
     expect(new Set(rows.map(([, code]) => Number(code)))).toEqual(new Set(Object.values(EXIT)));
   });
 

@@ -25,10 +25,10 @@ it.each(GUIDE_FOLDERS)(
   },
 );
 
-it("the manual's first page lists every page of the four parts", () => {
+it("the manual's first page lists every page of its parts", () => {
   const listed = linksOf('docs/README.md');
   const pages = [...manual.keys()].filter((path) =>
-    [...GUIDE_FOLDERS, 'docs/reference'].includes(posix.dirname(path)),
+    [...GUIDE_FOLDERS, 'docs/guides', 'docs/reference'].includes(posix.dirname(path)),
   );
   expect(pages.filter((path) => !listed.includes(path))).toEqual([]);
 });

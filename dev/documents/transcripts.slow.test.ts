@@ -35,15 +35,18 @@ function sim(bundle: string, ...options: string[]) {
   return spawnSync(process.execPath, argv, { cwd: sandbox.directory, encoding: 'utf8' });
 }
 
-it('the README shows the output of its first command', async () => {
+it('the README and the page on the promises show the output of the first command', async () => {
   const { status, stdout } = sim(fileURLToPath(await bundleOf('sim')), '--seed', '42');
 
   expect(status, stdout).toBe(0);
   await expectTranscripts('README.md', { 'npm run sim -- --seed 42': stdout });
+  await expectTranscripts('docs/cluster/controllers.md', {
+    'the four promises': excerpts(stdout, /^PASSED[^]*?join validation.*/),
+  });
 });
 
-it('the reference shows the story of a failover, and the faults behind a wait', async () => {
-  const page = 'docs/reference/debugging-reference.md';
+it('the guide to inspection shows the story of a failover, and the faults behind a wait', async () => {
+  const page = 'docs/guides/inspect.md';
   writeFileSync(join(sandbox.directory, 'long-wait.yaml'), block('long-wait.yaml'));
   sandbox.tickMs = 0;
 
@@ -70,7 +73,7 @@ it('the page on regions shows that the minority is not served', async () => {
 });
 
 it('the guide to debugging introduces a bug in a unique line, and shows its report', async () => {
-  const page = 'docs/your-code/debugging.md';
+  const page = 'docs/guides/debugging.md';
   const [, file = '', before = '', after = ''] =
     /<!-- change: (\S+) -->\n\n```diff\n-(.*)\n\+(.*)\n```/.exec(manual.get(page) ?? '') ?? [];
   const whole = readFileSync(join(ROOT, file), 'utf8');

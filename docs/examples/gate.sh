@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A gate for CI, to be copied and changed: docs/your-code/testing.md explains it.
+# A gate for CI, to be copied and changed: docs/guides/ci.md explains it.
 #
 #   gate.sh commit   for each commit: what has failed before, then fresh seeds that the commit's hash decides
 #   gate.sh night    for each night: as many more seeds as the time allows

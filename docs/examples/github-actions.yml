@@ -1,4 +1,4 @@
-# To be copied to .github/workflows/lockstep.yml: docs/your-code/testing.md explains it.
+# To be copied to .github/workflows/lockstep.yml: docs/guides/ci.md explains it.
 name: Lockstep
 
 on:

@@ -1,4 +1,4 @@
-# To be copied to .github/workflows/lockstep-night.yml: docs/reference/testing-reference.md explains it.
+# To be copied to .github/workflows/lockstep-night.yml: docs/guides/many-machines.md explains it.
 name: Lockstep at night
 
 on:

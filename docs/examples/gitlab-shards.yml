@@ -1,4 +1,4 @@
-# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/reference/testing-reference.md explains it.
+# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/guides/many-machines.md explains it.
 .lockstep:
   image: node:26
   before_script:

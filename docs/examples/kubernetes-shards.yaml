@@ -1,5 +1,5 @@
 # kubectl create -f kubernetes-shards.yaml: sixteen pods share the seeds, and one more adds up what they have found.
-# docs/reference/testing-reference.md explains it.
+# docs/guides/many-machines.md explains it.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -240,7 +240,7 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
       ...(event === null
         ? []
         : [
-            'For programs, use the version of Node that wrote the trace. Other causes: docs/reference/debugging-reference.md.',
+            'For programs, use the version of Node that wrote the trace. Other causes: docs/guides/debugging.md.',
           ]),
     ],
   });

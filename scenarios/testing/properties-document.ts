@@ -12,7 +12,7 @@ const ABOUT: Readonly<Record<string, string>> = {
   'in every run':
     'These properties belong to the simulator, so every system has them, and they cannot be deselected. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another. A timer of a state machine that keeps firing while no virtual time passes violates it after about 8,000 events, or proportionally later with a higher limit.',
   objectives:
-    'These properties check the objectives that a scenario or a system states: see [Set objectives](../your-code/writing-properties.md#set-objectives).',
+    'These properties check the objectives that a scenario or a system states: see [Set objectives](../guides/objectives.md).',
   leadership:
     'At no instant do two nodes claim to lead. That rests on a lease that runs from the time its heartbeats were _sent_, that is shortened by the bound on clock drift, and that voters honour by granting nothing while it can be valid.\n\nSo _one-answer-200_, _lease-covered_, and likewise _lease-sound_ and _promoted-when-caught-up_, assume clocks that run: they are not checked while the rate of a clock is beyond `clockDriftBound` (`drift`), or a machine is suspended (`suspend`), nor for two heartbeat timeouts afterwards. A leader that wakes may respond to a load balancer with 200 for the rest of its lease, at the same time as its successor.',
   'raft-safety':
@@ -56,7 +56,7 @@ const HEAD = `<!-- Generated from the source; do not edit. To renew: npx vitest 
 
 # The properties
 
-A run checks all of them, those that its scenario lists, or those given with \`--properties\`. Those about [speed, waste and progress](../cluster/speed.md) apply only if one of the two names them. \`npm run sim -- list properties\` shows the same list. A property's _tier_ says what a violation means, and its kind says when it is checked:
+A run checks all of them, those that its scenario lists, or those given with \`--properties\`. Those about [speed, waste and progress](../cluster/summary.md#speed) apply only if one of the two names them. \`npm run sim -- list properties\` shows the same list. A property's _tier_ says what a violation means, and its kind says when it is checked:
 
 - **always**: holds after every event.
 - **eventually**: comes true within a bound of its trigger.

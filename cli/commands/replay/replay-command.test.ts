@@ -56,7 +56,7 @@ describe('replay (C5)', () => {
       'error: a/trace.jsonl:17: the run diverges from the trace at event 16',
       '  in the trace  {"n":16,"e":"timer"}',
       '  in this run   {"n":16,"e":"drop"}',
-      'For programs, use the version of Node that wrote the trace. Other causes: docs/reference/debugging-reference.md.',
+      'For programs, use the version of Node that wrote the trace. Other causes: docs/guides/debugging.md.',
       '',
     ]);
     expect(await run('replay', 'a/trace.jsonl', '--json')).toBe(3);

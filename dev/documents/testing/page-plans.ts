@@ -46,6 +46,9 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     scenario: null,
     before: { 'check-config ctrl1.yaml': [`cp ${PACKAGE}/docs/examples/openziti.yaml ctrl1.yaml`] },
   },
+  'docs/cluster/haproxy.md': {
+    before: { '--config ctrl1.yaml': [`cp ${PACKAGE}/docs/examples/openziti.yaml ctrl1.yaml`] },
+  },
   'docs/cluster/deployment.md': {
     before: { 'vitest run': ["sed -i 's|^system: controllers|system: ./knows-leader.ts|' prod.yaml"] },
   },
@@ -61,7 +64,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     elsewhere: [[/--record|replay-recording/, 'extensions/live/commands/recording.slow.test.ts']],
   },
   'docs/real-machines/raft.md': { elsewhere: [[/tsx|curl/, 'examples/key-value/store.long.test.ts']] },
-  'docs/reference/debugging-reference.md': {
+  'docs/guides/inspect.md': {
     before: {
       'lockstep why': [
         `cp ${PACKAGE}/examples/lock.ts .`,
@@ -69,14 +72,21 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
       ],
     },
   },
-  'docs/reference/scenario-format.md': { seeds: 10, scenario: { system: 'controllers' } },
-  'docs/reference/testing-reference.md': {
+  'docs/guides/scenarios.md': { seeds: 10, scenario: { system: 'controllers' } },
+  'docs/guides/objectives.md': { scenario: { system: 'controllers' } },
+  'docs/guides/targeted-faults.md': {
+    before: { 'after-the-vote': [`cp ${PACKAGE}/examples/two-phase-commit.ts .`] },
+  },
+  'docs/guides/fixes.md': { before: { 'tickets.ts': ['npx lockstep init'] } },
+  'docs/guides/fast-check.md': {
     after: [
       'npx lockstep init',
       `cp ${PACKAGE}/examples/run-spec.ts .`,
       'npx vitest run ring # exit code 1',
       'npx vitest run lockstep/tickets # exit code 1',
     ],
+  },
+  'docs/guides/many-machines.md': {
     elsewhere: [[/--queue/, 'runner/campaign/queue/queue-processes.long.test.ts']],
   },
   'docs/your-code/check.md': {
@@ -88,7 +98,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     before: { 'four-operations': [`cp ${PACKAGE}/examples/raft-cluster.ts .`] },
     scenario: { system: './raft-cluster.ts' },
   },
-  'docs/your-code/coverage.md': {
+  'docs/guides/coverage.md': {
     seeds: 20,
     before: {
       '--changed': [
@@ -96,11 +106,9 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
       ],
     },
   },
-  'docs/your-code/debugging.md': {
+  'docs/guides/debugging.md': {
     before: {
       'out/swarm-': [`npm run sim -- --scenario swarm --seed ${DEBUGGED_SEED} --no-shrink # exit code 1`],
-      'chaos-17': ['npx lockstep --seed 17 --trace'],
-      'tickets.ts': ['npx lockstep init'],
     },
   },
   'docs/your-code/explore.md': { failing: { 'late-copy': 1 } },
@@ -121,6 +129,8 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
   },
   'docs/your-code/programs.md': {
     seeds: 100,
+  },
+  'docs/your-code/scripts.md': {
     after: [`cp ${PACKAGE}/examples/lock-service/*.ts .`, 'npx vitest run'],
   },
   'docs/your-code/secrets.md': { scenario: null },

@@ -36,6 +36,17 @@ export function block(file: string, page = pages): string {
   return match[1];
 }
 
+/** Returns the anchors that GitHub generates for a page's headings. */
+export function anchorsOf(page: string): readonly string[] {
+  const prose = page.replace(/^```[^]*?^```/gm, '');
+  return [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => {
+    return heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-');
+  });
+}
+
 /** Returns the text of a file in `examples/`. */
 export function example(file: string): string {
   return readFileSync(join(ROOT, 'examples', file), 'utf8');

@@ -7,7 +7,7 @@ export function cliReference(): string {
   const blocks = [
     GENERATED,
     '# Command-line reference',
-    'This page has the `--help` of every command. In a checkout of Lockstep, write `npm run sim --` instead of `npx lockstep`. See also the [exit codes](../your-code/testing.md#exit-codes) and the [environment variables of tests](testing-reference.md#set-seeds-and-runs-from-the-environment).',
+    'This page has the `--help` of every command. In a checkout of Lockstep, write `npm run sim --` instead of `npx lockstep`. See also the [exit codes](../results.md#exit-codes) and the [environment variables of tests](../guides/ci.md#set-seeds-and-runs-from-the-environment).',
     [
       '- [no command](#runs-and-campaigns): one run, or a campaign',
       ...SUBCOMMANDS.map(({ name, term = name, about }) => `- [${term}](#${name}): ${about}`),

@@ -26,7 +26,7 @@ import type { ClusterRequest } from '../../nodes/raft-cluster/system.ts';
 /**
  * A scenario as its file states it. Durations are in microseconds, and shares are fractions. Each seed draws
  * one value from a {@link Range}, except for latencies, which are drawn for each message or save. An omitted
- * key has its default, or is drawn in a swarm (see `docs/reference/scenario-format.md`).
+ * key has its default, or is drawn in a swarm (see `docs/guides/scenarios.md`).
  */
 export interface Scenario {
   readonly name: string;

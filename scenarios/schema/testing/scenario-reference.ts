@@ -64,7 +64,7 @@ export function scenarioReference(schema: JsonSchema): string {
   return [
     generatedBy('scenarios/schema'),
     '# Reference of scenario files',
-    'Every key of a [scenario file](scenario-format.md), which explains how values are written. The page is generated from the [schema](../../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
+    'Every key of a [scenario file](../guides/scenarios.md), which explains how values are written. The page is generated from the [schema](../../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
     '## The file',
     table(
       ['key', 'takes', 'meaning', 'default'],
