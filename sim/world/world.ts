@@ -216,7 +216,7 @@ export class World<T extends ProcessTypes> {
     outbox.armedAt = (node) => world.machine(node).armed;
     outbox.isDnsDown = () => network.link(outbox.node, outbox.node).cut;
     const readyList = new ReadyList<T>();
-    const power = new NodePower<T>(world, lists);
+    const power = new NodePower<T>(world, lists, network);
     const isolate = (fault: ArmableFault): void => {
       this.injector.isolate(fault);
     };

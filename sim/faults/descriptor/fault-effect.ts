@@ -66,8 +66,8 @@ export type FaultEffect =
       readonly disk: 'blank' | 'corrupt';
       readonly for: Micros;
     }
-  /** Delivers the first message of each kind on each link to the node again. */
-  | { readonly kind: 'redeliver'; readonly node: NodeRef }
+  /** Delivers one earlier message of each kind on each link to the node again. */
+  | { readonly kind: 'redeliver'; readonly node: NodeRef; readonly messages: 'first' | 'last' }
   /** Sends the node's program one signal now, and another at the end of the fault. */
   | { readonly kind: 'signals'; readonly node: NodeRef; readonly begin: string; readonly end: string }
   /** Makes the node's program end one connection, in the way that `signal` specifies. */

@@ -179,17 +179,25 @@ export const duplicate: FaultDescriptor<'duplicate'> = {
   simpler: (fault) => (fault.rate < 1 ? [{ ...fault, rate: 1 }] : []),
 };
 
-/** Copies of a node's earliest messages that arrive at any later time. */
+/** Copies of a node's earlier messages that arrive at any later time. */
 export const redeliver: FaultDescriptor<'redeliver'> = {
   kind: 'redeliver',
   scope: 'any',
-  fields: { node: NODE },
+  fields: {
+    node: NODE,
+    messages: {
+      type: 'choice',
+      values: ['first', 'last'],
+      doc: '`last` takes the last message of each kind before the latest crash of the sender or the receiver. Default: `first`.',
+    },
+  },
   syntax: 'flat',
   doc: 'Delivers again the first message of each kind that each other member has sent to this one. It has no effect on a program.',
   noun: ['redelivery', 'redeliveries'],
   label: 'late copies',
-  describe: ({ node }) => `redeliver the first message of each kind to ${node}`,
-  effect: ({ node }) => ({ kind: 'redeliver', node }),
+  describe: ({ node, messages }) =>
+    `redeliver the ${messages === 'last' ? 'last messages before a crash' : 'first message of each kind'} to ${node}`,
+  effect: ({ node, messages = 'first' }) => ({ kind: 'redeliver', node, messages }),
   simpler: () => [],
 };
 

@@ -109,8 +109,11 @@ export type Fault =
       readonly rate: number;
       readonly for?: Micros;
     }
-  /** Delivers to a node a late copy of the first message of each kind that each other member has sent to it. */
-  | { readonly kind: 'redeliver'; readonly node: NodeRef }
+  /**
+   * Delivers to a node a late copy of the first message of each kind that each other member has sent to it. With
+   * `messages: 'last'`, it copies the last ones before either of the two went down.
+   */
+  | { readonly kind: 'redeliver'; readonly node: NodeRef; readonly messages?: 'first' | 'last' }
   /** Holds back all messages on the link, then delivers them in order. */
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
   /** Drops all further packets of one TCP connection of a program, while new connections work. */

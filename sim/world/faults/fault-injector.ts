@@ -271,7 +271,7 @@ export class FaultInjector<T extends ProcessTypes> {
         if (machine.starts > 0) this.power.scheduleStart(machine, world.now + effect.for);
         return true;
       case 'redeliver':
-        return machine.up && machine.program === null && this.links.redeliver(machine.index);
+        return machine.up && machine.program === null && this.links.redeliver(machine.index, effect.messages);
       case 'signals':
         if (!machine.up || !sendSignal(world, machine, effect.begin)) return false;
         this.signals.add({ serial: this.begin(fault), fault, effect, machine });

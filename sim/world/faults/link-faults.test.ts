@@ -234,6 +234,20 @@ describe('the fault redeliver', () => {
     expect(lateCopies([100 * MILLISECOND, { kind: 'isolate', node: 'b', for: MILLISECOND }])).toHaveLength(1);
   });
 
+  it.each(['a', 'b'])('delivers the last message before a crash of %s, if asked to', (node) => {
+    const { events } = runScripted({
+      script: chatterScript,
+      faults: [
+        [105 * MILLISECOND, { kind: 'crash', node, for: 100 * MILLISECOND }],
+        [502 * MILLISECOND, { ...REDELIVER, messages: 'last' }],
+      ],
+    });
+    const copies = events.filter(
+      ({ e, t, from }) => e === 'deliver' && from === 'a' && t === 502 * MILLISECOND,
+    );
+    expect(copies.map(({ sentAt }) => sentAt)).toEqual([100 * MILLISECOND]);
+  });
+
   it('delivers nothing over a link that is cut', () => {
     expect(lateCopies([100 * MILLISECOND, { kind: 'isolate', node: 'b' }])).toEqual([]);
   });

@@ -49,10 +49,11 @@ export class LinkFaults<T extends ProcessTypes> {
     }
   }
 
-  /** Delivers to a node the first messages of the other members again. Returns whether there were any. */
-  redeliver(node: NodeIndex): boolean {
+  /** Delivers to a node earlier messages of the other members again. Returns whether there were any. */
+  redeliver(node: NodeIndex, messages: 'first' | 'last'): boolean {
     const senders = this.world.machines.filter(({ member, index }) => member && index !== node);
-    return senders.filter(({ index }) => this.network.redeliver(this.network.link(index, node))).length > 0;
+    const links = senders.map(({ index }) => this.network.link(index, node));
+    return links.filter((link) => this.network.redeliver(link, link.remembered[messages])).length > 0;
   }
 
   /** Ends a fault. Returns it, or null if it had ended already. */

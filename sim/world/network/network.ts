@@ -3,6 +3,7 @@ import { missing } from '../../primitives/values/missing.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Stream } from '../../primitives/random/stream.ts';
 import { LOOPBACK, Link } from '../state/link.ts';
+import type { SentMessage } from '../state/link.ts';
 import { expediteMessages } from './slowed-messages.ts';
 import { usualLatency } from './usual-latency.ts';
 import type { WorldState } from '../state/world-state.ts';
@@ -73,8 +74,10 @@ export class Network<T extends ProcessTypes> {
     const link = this.links[from * this.nodeCount + to] ?? this.open(from, to);
     world.counts.sent += 1;
     world.hooks.send(from, to, payload, kind);
+    const message = { payload, kind, sentAt: world.now, cause: world.events };
+    link.latestMessages[kind] = message;
     // Always draw the delay, so that a loss or a cut does not change the delays of other messages.
-    const stream = link.delays[kind] ?? this.onFirstMessage(link, payload, kind);
+    const stream = link.delays[kind] ?? this.onFirstMessage(link, message);
     const min = link.latencyMin;
     const delay = min === link.latencyMax ? min : stream.int(min, link.latencyMax);
     if (link.cut) {
@@ -102,14 +105,23 @@ export class Network<T extends ProcessTypes> {
     }
   }
 
-  /** Delivers the first message of each kind on a link again, unless the link is cut. Returns whether it did. */
-  redeliver(link: Link<T>): boolean {
+  /** Remembers the last messages from and to a node that goes down. */
+  onStop(node: NodeIndex): void {
+    for (const link of this.links) {
+      if (link?.from !== node && link?.to !== node) continue;
+      const sent = link.latestMessages.filter((message) => message !== undefined);
+      link.remembered.last = sent.sort((a, b) => a.cause - b.cause);
+    }
+  }
+
+  /** Delivers earlier messages of a link again, unless the link is cut. Returns whether it did. */
+  redeliver(link: Link<T>, messages: readonly SentMessage<T>[]): boolean {
     if (link.cut) return false;
-    for (const { payload, kind, sentAt, cause } of link.firstMessages) {
+    for (const { payload, kind, sentAt, cause } of messages) {
       this.world.counts.duplicated += 1;
       Object.assign(this.dispatch(link, this.world.now, 0, payload, kind), { sentAt, cause });
     }
-    return link.firstMessages.length > 0;
+    return messages.length > 0;
   }
 
   /** Whether an arriving message was in flight when its link was cut, and is therefore lost. */
@@ -216,9 +228,9 @@ export class Network<T extends ProcessTypes> {
   }
 
   /** Remembers the first message of a kind on a link, and returns the stream of that kind's delays. */
-  private onFirstMessage(link: Link<T>, payload: Payload<T>, kind: number): Stream {
-    link.firstMessages.push({ payload, kind, sentAt: this.world.now, cause: this.world.events });
-    return this.openStream(link, link.delays, kind, '');
+  private onFirstMessage(link: Link<T>, message: SentMessage<T>): Stream {
+    link.remembered.first.push(message);
+    return this.openStream(link, link.delays, message.kind, '');
   }
 
   private openStream(link: Link<T>, into: (Stream | undefined)[], kind: number, purpose: string): Stream {

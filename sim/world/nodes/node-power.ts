@@ -1,5 +1,6 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { Network } from '../network/network.ts';
 import type { EffectListPool } from '../state/effects.ts';
 import type { OpenRequest, SimulatedNode } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';
@@ -9,9 +10,11 @@ import { CLIENT_REQUEST, START, STOP, TIMER } from '../state/world-event.ts';
 export class NodePower<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly lists: EffectListPool<T>;
+  private readonly network: Network<T>;
 
-  constructor(world: WorldState<T>, lists: EffectListPool<T>) {
+  constructor(world: WorldState<T>, lists: EffectListPool<T>, network: Network<T>) {
     this.world = world;
+    this.network = network;
     this.lists = lists;
   }
 
@@ -62,6 +65,7 @@ export class NodePower<T extends ProcessTypes> {
     }
     for (const [id, { origin }] of machine.requests) world.orphans.set(id, { node: machine.index, origin });
     machine.requests.clear();
+    this.network.onStop(machine.index);
     world.mark(STOP, machine.index, 0, machine.run);
     if (world.recorder !== null) world.recorder.effect({ down: machine.name, reason });
     world.hooks.stop(machine.index, reason);

@@ -27,7 +27,7 @@ export interface LinkProfile {
 }
 
 /** A message as it was sent. `cause` is the number of the event that has sent it. */
-interface FirstMessage<T extends ProcessTypes> {
+export interface SentMessage<T extends ProcessTypes> {
   readonly payload: Payload<T>;
   readonly kind: number;
   readonly sentAt: Micros;
@@ -83,8 +83,13 @@ export class Link<T extends ProcessTypes> {
   readonly delays: (Stream | undefined)[] = [];
   readonly losses: (Stream | undefined)[] = [];
   readonly duplicates: (Stream | undefined)[] = [];
-  /** The first message of each kind, in the order of sending, for the fault `redeliver`. */
-  readonly firstMessages: FirstMessage<T>[] = [];
+  /** The latest message of each kind, indexed by kind. */
+  readonly latestMessages: (SentMessage<T> | undefined)[] = [];
+  /**
+   * The messages for the fault `redeliver`, in the order of sending: the first of each kind, and the last before an end
+   * of the link last went down.
+   */
+  readonly remembered: Record<'first' | 'last', SentMessage<T>[]> = { first: [], last: [] };
 
   private readonly effects: LinkEffect[] = [];
   private snapshot: LinkView | null = null;
