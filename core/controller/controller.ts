@@ -8,7 +8,7 @@ import type { ControllerContext } from './membership/controller-context.ts';
 import { Port } from './port.ts';
 import type { ControllerOutbox } from './port.ts';
 import { handleInput, isInitialised, handleComponentEvents } from './handle-input.ts';
-import { replicatedMachine } from './replicated/replicated.ts';
+import { replicatedMachine, replicatedMachineWith } from './replicated/replicated.ts';
 import type { ControllerInput } from './message.ts';
 import type { ControllerSettings } from './settings.ts';
 import { makeController } from './state.ts';
@@ -34,7 +34,7 @@ export interface ControllerProcess {
  * Creates a controller of an OpenZiti-like cluster. Throws a `RangeError` if the Raft options are invalid.
  */
 export function controller(settings: ControllerSettings): ControllerProcess {
-  const process = raftProcess(settings.raft, replicatedMachine);
+  const process = raftProcess(settings.raft, replicatedMachineWith(settings));
   return {
     timers: [...process.timers, ...CONTROLLER_TIMERS],
     start: (self, disk, incarnation, now, out) =>

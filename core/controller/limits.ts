@@ -18,6 +18,8 @@ export const LIMITS = {
   recentUpdates: 6,
   /** Finished periods without a leader. */
   leaderlessEpisodes: 16,
+  /** Audit records of status changes in the replicated state. Older ones are only counted. */
+  auditRecords: 64,
 } as const;
 
 /** The part of a controller's settings that lowers its {@link LIMITS}. */

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
-import { replicatedMachine } from './replicated.ts';
+import { replicatedMachineWith } from './replicated.ts';
 
-it('a full audit drops its oldest record for each new one, and counts them all', () => {
+it.each([
+  [{}, 64],
+  [{ maxItems: 3 }, 3],
+])('with %j, an audit keeps the latest %d records, and counts them all', (limits, length) => {
+  const replicatedMachine = replicatedMachineWith(limits);
   let state = replicatedMachine.initial;
   for (let change = 0; change < 100; change += 1) {
     const online = change % 2 === 0;
@@ -17,5 +21,7 @@ it('a full audit drops its oldest record for each new one, and counts them all',
   }
 
   expect(state.audited).toBe(100);
-  expect(state.audit.map(({ number }) => number)).toEqual(Array.from({ length: 64 }, (_, at) => 37 + at));
+  expect(state.audit.map(({ number }) => number)).toEqual(
+    Array.from({ length }, (_, at) => 101 - length + at),
+  );
 });

@@ -2,6 +2,8 @@ import { keyValueMachine } from '../../key-value/index.ts';
 import type { KeyValue, KeyValueCommand, KeyValueResult, KeyValueState } from '../../key-value/index.ts';
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Applied, Machine } from '../../raft/index.ts';
+import { limitOf } from '../limits.ts';
+import type { LoweredLimits } from '../limits.ts';
 
 /** The replicated status of one controller (`ClusterState`, requirement S1.1). */
 export interface StatusRecord {
@@ -61,11 +63,6 @@ function statusLabel(record: StatusRecord | undefined): StatusAudit['before'] {
   return record.online ? 'online' : 'offline';
 }
 
-/**
- * The number of audit records of status changes that the replicated state keeps. Older ones are only counted.
- */
-const AUDIT_LENGTH = 64;
-
 /** The replicated state of a cluster. */
 export interface ReplicatedState {
   /** The data of the cluster's clients. */
@@ -120,8 +117,11 @@ export interface Replicated {
   readonly Answer: KeyValue['Answer'];
 }
 
-/** The state machine that controllers replicate: the clients' data and the cluster's metadata. */
-export const replicatedMachine: Machine<Replicated> = {
+/**
+ * Returns the state machine that controllers replicate: the clients' data and the cluster's metadata. No result depends
+ * on the old audit records, so controllers may keep different numbers of them.
+ */
+export const replicatedMachineWith = (limits: LoweredLimits): Machine<Replicated> => ({
   initial: { store: keyValueMachine.initial, status: [], audit: [], audited: 0, bound: [] },
   apply(state: ReplicatedState, command: Replicated['Command']): Applied<Replicated> {
     switch (command.kind) {
@@ -134,15 +134,22 @@ export const replicatedMachine: Machine<Replicated> = {
         };
       }
       case 'status':
-        return applyStatus(state, command);
+        return applyStatus(state, command, limitOf('auditRecords', limits));
       case 'bound':
         return applyBound(state, command);
     }
   },
   query: (state, query) => keyValueMachine.query(state.store, query),
-};
+});
 
-function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Replicated> {
+/** The replicated state machine with the usual limits. */
+export const replicatedMachine = replicatedMachineWith({});
+
+function applyStatus(
+  state: ReplicatedState,
+  command: StatusCommand,
+  maxRecords: number,
+): Applied<Replicated> {
   const { node, incarnation, online, cause, evidenceAge } = command;
   const known = state.status[node];
   const before = known?.incarnation === incarnation ? known : undefined;
@@ -159,7 +166,7 @@ function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Re
     cause,
     evidenceAge,
   };
-  const audit = [...state.audit.slice(state.audit.length < AUDIT_LENGTH ? 0 : 1), record];
+  const audit = [...state.audit, record].slice(-maxRecords);
   return {
     state: { store: state.store, status, audit, audited, bound: state.bound },
     result: { kind: 'status', changed: true },

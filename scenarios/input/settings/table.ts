@@ -240,7 +240,7 @@ const TABLE = [
     key: 'maxItems',
     field: 'controller.maxItems',
     type: count(1, 1_000),
-    doc: "Lowers the limit of each of a controller's queues, caches and tables, so that a short test can fill them.",
+    doc: "Lowers the limit of each of a controller's queues, caches, tables and audit log, so that a short test can fill them.",
     default: LIMITS.gossipEntries,
     seeds: { share: 0.15, value: [1, 4] },
   },
