@@ -53,6 +53,13 @@ describe('discovery', () => {
     expect(deployment.sent.slice(length).filter(({ to }) => to === 7).length).toBeGreaterThan(1);
   });
 
+  it('neither answers nor records a hello of its own node', () => {
+    const deployment = new Deployment([settings({})]).start(0);
+    deployment.receive(0, 0, hello(0)).receive(0, 0, { ...hello(0), kind: 'hello-answer', contacts: [] });
+    expect(deployment.sent).toEqual([]);
+    expect(deployment.notes).toEqual([]);
+  });
+
   it('learns of other nodes from those that it knows', () => {
     const seeds = settings({ seeds: [0] });
     const deployment = new Deployment([settings({}), seeds, seeds, seeds]);

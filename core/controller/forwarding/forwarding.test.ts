@@ -6,6 +6,7 @@ import {
   NO_FORWARDED_REQUESTS,
   onRedirect,
   findRefusedRequest,
+  recordSuccess,
   withRequest,
 } from './forwarding.ts';
 import type { ForwardingState, ForwardingContext } from './forwarding.ts';
@@ -45,6 +46,12 @@ describe('a node that forwards requests to the leader', () => {
     expect(findRefusedRequest(second.forwarding, forwardId, 5)).toBeUndefined();
     // The second leader does not know what the first did with the request, so its refusal is not definitive.
     expect(findRefusedRequest(second.forwarding, forwardId, 6)).toMatchObject({ firstTerm: 5 });
+  });
+
+  it('ignores a refusal once the leader has reported success', () => {
+    const { forwarding } = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
+    const forwardId = askOf(forwarding);
+    expect(findRefusedRequest(recordSuccess(forwarding, forwardId, 9, false), forwardId, 5)).toBeUndefined();
   });
 
   it('never forwards to a leader of an earlier term or of another cluster', () => {

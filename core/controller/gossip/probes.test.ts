@@ -58,3 +58,38 @@ it('a node that counts as dead is still probed', () => {
 
   expect(network.sent.filter(({ from, to }) => from === 0 && to === 2)).not.toEqual([]);
 });
+
+const NEWCOMER = {
+  node: 7,
+  address: 'tls:a:1',
+  incarnation: 1,
+  cluster: 0,
+  standing: 'alive',
+  refutation: 0,
+};
+
+it.each([
+  [{}, 3],
+  [{ node: -1 }, 2],
+  [{ node: 65_536 }, 2],
+  [{ incarnation: 0.5 }, 2],
+  [{ cluster: -1 }, 2],
+  [{ refutation: Number.MAX_SAFE_INTEGER }, 2],
+])('a node is added only for a valid update: %j', (changes, count) => {
+  const network = acquainted();
+
+  network.receive(0, 1, { ...ACK, sequence: 0, rumours: [{ ...NEWCOMER, ...changes }] });
+
+  expect(network.node(0).state?.entries).toHaveLength(count);
+});
+
+it.each([
+  [8, 9],
+  [Number.MAX_SAFE_INTEGER, 0],
+])('a node answers a wrong update with the number %d only if it can count on', (refutation, own) => {
+  const network = acquainted();
+
+  network.receive(0, 1, { ...ACK, sequence: 0, rumours: [{ ...NEWCOMER, node: 0, refutation }] });
+
+  expect(network.node(0).state?.own.refutation).toBe(own);
+});

@@ -45,6 +45,12 @@ describe("a leader's report that a member is online", () => {
     expect(isOnline(onSyncResponse(reported, 1, response), 0, 2)).toBe(false);
   });
 
+  it("is not replaced by the sync response of an earlier term's leader", () => {
+    const response = { kind: 'sync-response', sentAt: SECOND, view: { ...view, term: 3 } } as const;
+    const status = receive(reported, 2, SECOND);
+    expect(onSyncResponse(status, 2, response).leaderReport).toMatchObject({ from: 1, view });
+  });
+
   it('states the remaining time of each proof', () => {
     const { out: own, effects } = recordingOutbox();
     onBeat(statusWithProofs([1], 350 * MS, 100 * MS), at(SECOND, leader(SECOND)), own);

@@ -123,6 +123,14 @@ describe('installing a snapshot (paper, figure 13)', () => {
     expect(c.state(0).replica).toBe(replica);
   });
 
+  it('the term of such a snapshot is saved nevertheless', () => {
+    const c = new TestCluster();
+    exchange(c, 1, 0, append(0, 2, [1, 1], [wordEntry(2, 'a'), wordEntry(2, 'b'), wordEntry(2, 'c')], 4));
+    const { log, snapshot } = c.state(0).durable;
+    exchange(c, 2, 0, snapshotRequest(3, snapshotAt(3, 2)));
+    expect(c.disk(0)).toMatchObject({ durable: { term: 3, log, snapshot } });
+  });
+
   it('entries after the snapshot are kept if the log matches the snapshot', () => {
     const c = new TestCluster({ logs: [[2, 2, 2, 2]] });
     exchange(c, 1, 0, snapshotRequest(2, snapshotAt(3, 2)));

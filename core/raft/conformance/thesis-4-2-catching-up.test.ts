@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { memberWithId } from '../state/members.ts';
 import { isVoter } from '../state/observers.ts';
 import { add, runHeartbeatRound, electedCluster, change } from '../testing/membership.ts';
-import { take, exchange, voteRequest } from '../testing/messages.ts';
+import { acknowledgement, take, exchange, voteRequest } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { voter } from '../testing/test-disk.ts';
 import { ms } from '../testing/test-options.ts';
@@ -90,6 +90,29 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     c.elapse(300 * ms);
     expect(isVoter(c.state(0), 1)).toBe(true);
     expect(c.leaders()).toEqual([0]);
+  });
+
+  it.each([
+    [0, 'voter'],
+    [950 * ms, 'staging'],
+  ])('a second member whose response to a short round is %d µs old becomes %s', (age, suffrage) => {
+    const c = new TestCluster({ nodes: 2, members: [voter(0)] });
+    c.elect(0);
+    c.isolate(1);
+    change(c, add(1, 'staging'));
+    c.now += 950 * ms;
+    exchange(c, 1, 0, { ...acknowledgement(1, 2, 3), sentAt: c.now - age });
+    expect(memberWithId(c.state(0).configuration, 1)?.suffrage).toBe(suffrage);
+  });
+
+  it('a learner that has all entries, but has been silent for an election timeout, must first catch up', () => {
+    const c = electedCluster();
+    change(c, add(3, 'learner'));
+    runHeartbeatRound(c);
+    c.isolate(3);
+    c.elapse(1200 * ms, [0, 1, 2]);
+    change(c, { kind: 'promote', id: 3 });
+    expect(memberWithId(c.state(0).configuration, 3)?.suffrage).toBe('staging');
   });
 
   it('a learner that keeps up is promoted to voter at once, while one that lags must first catch up as a staging member', () => {
