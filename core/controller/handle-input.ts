@@ -45,7 +45,7 @@ import { onBeat, withMembers, withoutPeers } from './status/status.ts';
 import type { StatusContext } from './status/status.ts';
 import { BEAT, DISCOVERY, EXPIRY, FORWARDING, LEADERLESS, REPAIR } from './timers.ts';
 import { hasNewPeerTimedOut, isReportDue, listMembers, updateView } from './viewing/index.ts';
-import { committedConfiguration } from '../raft/index.ts';
+import { assert, committedConfiguration } from '../raft/index.ts';
 import type { RaftInput, RaftState } from '../raft/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
 import { markVoted } from './joining/index.ts';
@@ -159,7 +159,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
       return state;
     default: {
       const part = MEMBERSHIP_TIMERS[timer - DISCOVERY];
-      if (part === undefined) return state;
+      assert(part !== undefined, 'only a timer that the controller has set fires');
       const controller = controllerContext(state, now);
       const membership = onMembershipTimer(state.membership, part, controller, port);
       return withMembership(state, membership, controller, port);

@@ -207,8 +207,8 @@ export class Port
     this.events.emit({ kind: 'raft-restarted', raft });
   }
 
-  joinBootstrappedCluster({ founders: initialMembers }: InitialConfiguration): void {
-    if (initialMembers.length > 0) this.events.emit({ kind: 'cluster-found' });
+  joinBootstrappedCluster(): void {
+    this.events.emit({ kind: 'cluster-found' });
   }
 
   joinThrough(): void {

@@ -42,7 +42,7 @@ export type {
 } from './types/state.ts';
 export { RAFT_DEFAULTS } from './options/default-options.ts';
 export { initialDurable } from './state/initial-durable.ts';
-export { InvariantViolation } from './types/invariant.ts';
+export { InvariantViolation, assert } from './types/invariant.ts';
 export {
   activeConfiguration,
   committedConfiguration,

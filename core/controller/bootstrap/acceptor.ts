@@ -77,10 +77,7 @@ export function promise(state: BootstrapState, ballot: Ballot, out: BootstrapOut
 }
 
 function abandonAttempt(state: BootstrapState, durable: BootstrapDurable, ballot: Ballot): BootstrapState {
-  const { attempt } = state;
-  const own = attempt !== null && compareBallots(attempt.ballot, ballot) >= 0;
-  const highestRound = Math.max(state.highestRound, ballot.round);
-  return { ...state, durable, attempt: own ? attempt : null, highestRound };
+  return { ...state, durable, attempt: null, highestRound: Math.max(state.highestRound, ballot.round) };
 }
 
 function rejectBallot(

@@ -37,7 +37,7 @@ export function startBootstrap(
     armed: false,
     ready: isReady(context),
   };
-  if (persisted.decided === null) return mayPropose(state, context) ? armBootstrapTimer(state, out) : state;
+  if (persisted.decided === null) return mayPropose(context) ? armBootstrapTimer(state, out) : state;
   // The node may have crashed between persisting the decision and applying it.
   applyDecision(persisted.decided, context, out);
   announceDecision(state, out);
@@ -83,7 +83,7 @@ export function onBootstrapTimer(
     announceDecision(state, out);
     return state.durable.untold.length === 0 ? idle(state) : backOff(state, context, out);
   }
-  if (!mayPropose(state, context)) return idle(state);
+  if (!mayPropose(context)) return idle(state);
   const ready = isReady(context);
   const checked = withReady(state, ready);
   if (!ready) return backOff(checked, context, out);
@@ -119,7 +119,7 @@ export function onContactSeen(
   const ready = isReady(context);
   if (ready === state.ready && state.armed) return state;
   const checked = withReady(state, ready);
-  if (!mayPropose(state, context) || !ready) return checked;
+  if (!mayPropose(context) || !ready) return checked;
   return armBootstrapTimer(withWait(checked, context.settings.retry.min, checked.armed), out);
 }
 
@@ -131,9 +131,9 @@ export function isUndecided(state: BootstrapState): boolean {
   return state.durable.decided === null && state.durable.promised.round > 0;
 }
 
-/** Whether this node may act as a proposer; a node that belongs to a cluster never does. */
-function mayPropose(state: BootstrapState, context: BootstrapContext): boolean {
-  return state.durable.decided === null && context.cluster === 0 && context.settings.bootstrapExpect > 0;
+/** Whether this node may propose while nothing is chosen; a node that belongs to a cluster never does. */
+function mayPropose(context: BootstrapContext): boolean {
+  return context.cluster === 0 && context.settings.bootstrapExpect > 0;
 }
 
 /**

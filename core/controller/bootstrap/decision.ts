@@ -1,4 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
+import { assert } from '../../raft/index.ts';
 import { isInitialMember } from './bootstrap-port.ts';
 import type {
   InitialConfiguration,
@@ -73,7 +74,7 @@ export function onChosenAck(
 /** Sends the chosen initial configuration to the initial members that have not acknowledged it. */
 export function announceDecision(state: BootstrapState, out: BootstrapOutbox): void {
   const { decided: initialConfig, untold: unacknowledged } = state.durable;
-  if (initialConfig === null) return;
+  assert(initialConfig !== null, 'only a chosen configuration is announced');
   for (const { node, incarnation: to } of initialConfig.founders) {
     if (unacknowledged.includes(node))
       out.send(node, { kind: 'founding-chosen', to, charter: initialConfig });

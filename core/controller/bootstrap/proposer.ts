@@ -1,4 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
+import { assert } from '../../raft/index.ts';
 import { promise, mayParticipate } from './acceptor.ts';
 import { compareBallots, resetBackoff } from './bootstrap-state.ts';
 import type { PaxosAttempt, BootstrapState } from './bootstrap-state.ts';
@@ -50,7 +51,7 @@ export function resendRequests(
   out: BootstrapOutbox,
 ): BootstrapState {
   const { attempt } = state;
-  if (attempt === null) return state;
+  assert(attempt !== null, 'only an attempt has requests');
   const { deployment, bootstrapExpect: expect } = context.settings;
   const { ballot, proposal } = attempt;
   for (const { node, incarnation: to } of context.contacts) {

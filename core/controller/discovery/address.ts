@@ -25,13 +25,12 @@ const PORT_MAX = 65_535;
 export function parseAddress(text: string): ParsedAddress {
   const first = text.indexOf(':');
   const last = text.lastIndexOf(':');
-  if (first < 0 || last === first)
-    return malformed(`expected scheme:host:port, such as tls:ctrl1.example:1280`);
+  if (last === first) return malformed(`expected scheme:host:port, such as tls:ctrl1.example:1280`);
   const scheme = text.slice(0, first);
   if (scheme !== 'tls' && scheme !== 'tcp')
     return malformed(`expected the scheme tls or tcp, found '${scheme}'`);
   const port = text.slice(last + 1);
-  if (!DECIMAL.test(port) || port.length > 5 || Number(port) < 1 || Number(port) > PORT_MAX) {
+  if (!DECIMAL.test(port) || Number(port) < 1 || Number(port) > PORT_MAX) {
     return malformed(`expected a port from 1 to 65535, found '${port}'`);
   }
   const written = text.slice(first + 1, last);

@@ -41,11 +41,6 @@ export function blankContacts(state: DiscoveryState): readonly Contact[] {
   return contactsOf(state).filter(({ cluster }) => cluster === 0);
 }
 
-/** Whether any responding node of the deployment belongs to a cluster. */
-export function seesCluster(state: DiscoveryState): boolean {
-  return state.known.some(({ contact }) => contact !== null && contact.cluster !== 0);
-}
-
 /** The number of unanswered hellos after which a node no longer counts as a contact. */
 const CONTACT_MISSES = 3;
 /** The number of unanswered hellos after which a node is forgotten, unless it is a seed. */

@@ -15,5 +15,5 @@ export {
   stopSearching,
   startDiscovery,
 } from './discovery.ts';
-export { blankContacts, contactsOf, seesCluster } from './discovery-state.ts';
+export { blankContacts, contactsOf } from './discovery-state.ts';
 export type { DiscoveryState } from './discovery-state.ts';

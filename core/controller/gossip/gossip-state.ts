@@ -195,7 +195,6 @@ export function withEntries(
   own: GossipUpdate,
   entries: readonly GossipEntry[],
 ): GossipState {
-  if (own === state.own && entries === state.entries) return state;
   const { probe, sequence, lastProbed, lastProbedLost, lastRotated } = state;
   return { own, entries, probe, sequence, lastProbed, lastProbedLost, lastRotated };
 }

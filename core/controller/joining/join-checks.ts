@@ -97,8 +97,7 @@ function validateConsistency(
 
 /** The major version, `v1` of `v1.6.2`, which decides protocol compatibility. */
 function majorVersion(version: string): string {
-  const dot = version.indexOf('.');
-  return dot < 0 ? version : version.slice(0, dot);
+  return version.replace(/\..*/s, '');
 }
 
 function pass(detail: string): CheckResult {

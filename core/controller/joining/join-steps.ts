@@ -111,7 +111,7 @@ export function onReserved(
     return startStep(leading, job, 'entry', ticket, `reserved, ticket ${ticket}`, context, out);
   }
   if (current && job.ticket === ticket) return leading;
-  if (context.leads && context.ready && !includes(context.active, from, ticket)) {
+  if (context.ready && !includes(context.active, from, ticket)) {
     out.send(from, { kind: 'join-release', cluster, ticket });
   }
   return leading;
@@ -227,14 +227,10 @@ export function checkJobTimeout(
   const job = leading.job;
   if (job === null) return leading;
   const { now, settings } = context;
-  if (now >= job.deadline) {
-    return job.step === 'binding'
-      ? leading
-      : refuseJob(leading, job, timeoutRefusalOf(job), context, sendOutcome, out);
-  }
+  if (now >= job.deadline) return refuseJob(leading, job, timeoutRefusalOf(job), context, sendOutcome, out);
   if (now < job.retryAt) return leading;
   runStep(job, context, out);
-  const proposed = job.step === 'entry' || job.proposed;
+  const proposed = job.step === 'entry';
   return withJob(leading, { ...job, retryAt: now + settings.retryInterval, proposed });
 }
 

@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import { advertisementOf, reasonToHandOver } from '../advertisement.ts';
 import { committedConfiguration, holdsLease, isLeader, isMember } from '../../raft/index.ts';
 import type { Member, RaftState } from '../../raft/index.ts';
-import { addressText, blankContacts, contactsOf, parseAddress, seesCluster } from '../discovery/index.ts';
+import { addressText, blankContacts, contactsOf, parseAddress } from '../discovery/index.ts';
 import type { Contact, DiscoveryContext, DiscoverySettings } from '../discovery/index.ts';
 import { lastContactTime } from '../eviction/index.ts';
 import type { EvictionContext } from '../eviction/index.ts';
@@ -119,10 +119,8 @@ export function bootstrapContext(state: MembershipState, controller: ControllerC
 
 /** A cluster of the deployment known from discovery or gossip; 0 for none. */
 function clusterInView(state: MembershipState, controller: ControllerContext): number {
-  if (seesCluster(state.discovery)) {
-    const seen = contactsOf(state.discovery).find(({ cluster }) => cluster !== 0);
-    if (seen !== undefined) return seen.cluster;
-  }
+  const seen = contactsOf(state.discovery).find(({ cluster }) => cluster !== 0);
+  if (seen !== undefined) return seen.cluster;
   const heard = gossipContacts(state.gossip, controller.now).find(
     ({ cluster, standing }) => cluster !== 0 && standing === 'alive',
   );

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
-import { leaseUntil, memberWithId } from '../../raft/index.ts';
+import { assert, leaseUntil, memberWithId } from '../../raft/index.ts';
 import type { RaftState } from '../../raft/index.ts';
 import { NO_FORWARDED_REQUESTS } from '../forwarding/forwarding.ts';
 import type { RequestingComponent } from '../component-events.ts';
@@ -227,10 +227,8 @@ export function routeRaftResponse(
 ): MembershipState {
   switch (component) {
     case 'joining': {
-      const changeResponse = changeResponseOf(response);
-      if (changeResponse === null) return state;
       const context = new ControllerJoinContext(state, controller);
-      const joining = onChangeResponse(state.joining, token, changeResponse, context, port);
+      const joining = onChangeResponse(state.joining, token, changeResponseOf(response), context, port);
       return withParts(state, { joining });
     }
     case 'operating': {
@@ -246,11 +244,12 @@ export function routeRaftResponse(
 }
 
 /**
- * Converts Raft's response to a membership change into the join component's type, or returns null for any
- * other response. Refusal reasons that cannot occur when a member is added become `UNKNOWN_OUTCOME`.
+ * Converts Raft's response to a membership change into the join component's type. Refusal reasons that cannot
+ * occur when a member is added become `UNKNOWN_OUTCOME`.
  */
-function changeResponseOf(response: RaftChangeResponse): ChangeResponse | null {
-  if (response.kind !== 'refused') return response.kind === 'changed' ? response : null;
+function changeResponseOf(response: RaftChangeResponse): ChangeResponse {
+  assert(response.kind !== 'transferred', 'a join requests no transfer');
+  if (response.kind === 'changed') return response;
   switch (response.reason) {
     case 'NOT_LEADER':
     case 'BUSY':
@@ -286,13 +285,13 @@ export function onRaftChanged(
       : checkPreference(evict(withParts(known, { leaseSince }), controller, port), controller, port);
   if (!affectsRequests(before, raft)) return checked;
   const joining = onJoinContextChanged(checked.joining, new ControllerJoinContext(checked, controller), port);
-  const joined = joining === checked.joining ? checked : withParts(checked, { joining });
+  const joined = withParts(checked, { joining });
   const operating = onOperateContextChanged(
     joined.operating,
     new ControllerOperateContext(joined, controller),
     port,
   );
-  const operated = operating === joined.operating ? joined : withParts(joined, { operating });
+  const operated = withParts(joined, { operating });
   const found = raft.leader >= 0 && before.leader < 0;
   const discovery = found ? stopSearching(operated.discovery) : operated.discovery;
   const moved = discovery === operated.discovery ? operated : withParts(operated, { discovery });

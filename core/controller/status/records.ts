@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
+import { assert } from '../../raft/index.ts';
 import type { StatusCause } from '../replicated/replicated.ts';
 import { ageOf, makeStatus } from './status-state.ts';
 import type { StatusState, SyncRequest } from './status-state.ts';
@@ -63,7 +64,7 @@ function proposeDifferences(
 ): StatusState {
   const { raft, now } = context;
   const view = status.view;
-  if (view === null) return status;
+  assert(view !== null, 'only a leader with a view proposes statuses');
   const records = raft.replica.machine.status;
   const retryAfter = REPROPOSE_AFTER_BEATS * context.settings.heartbeat.interval;
   let proposed = status.proposed;

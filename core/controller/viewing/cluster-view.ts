@@ -84,9 +84,8 @@ function configurationsBetween(
  * awaited.
  */
 export function connectedNodes(state: ControllerState): readonly NodeId[] {
-  const { raft, status, membership, view } = state;
+  const { status, membership, view } = state;
   const nodes: NodeId[] = [];
-  const { self } = raft.fixed;
   status.peers.forEach((peer, id) => {
     if (peer === undefined) return;
     if (peer.online || (isAwaited(peer, state, status.pace.beatAt) && hasPeer(view?.connected ?? [], id)))
@@ -94,7 +93,7 @@ export function connectedNodes(state: ControllerState): readonly NodeId[] {
   });
   for (const { update } of membership.gossip.entries) {
     const { node, standing } = update;
-    if (node !== self && standing === 'alive' && status.peers[node] === undefined) nodes.push(node);
+    if (standing === 'alive' && status.peers[node] === undefined) nodes.push(node);
   }
   return nodes.sort((a, b) => a - b);
 }

@@ -4,6 +4,7 @@ import { withReads, withRole } from '../state/constructors.ts';
 import { holdsLease } from '../state/observers.ts';
 import { quorumRound } from '../state/quorum.ts';
 import { refuse } from '../state/step-down.ts';
+import { assert } from '../types/invariant.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
@@ -76,7 +77,8 @@ export function releaseReads<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const role = state.role;
-  if (role.kind !== 'leader' || role.reads.length === 0) return state;
+  assert(role.kind === 'leader', 'only a leader has reads');
+  if (role.reads.length === 0) return state;
   if (before >= role.firstIndex || state.commit < role.firstIndex) return serveReads(state, out);
   const byLease = state.fixed.options.reads === 'lease' && holdsLease(state, now);
   const started = byLease ? role : startRound(state, role, now, out);

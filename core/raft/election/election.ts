@@ -78,7 +78,7 @@ function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutb
     refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', NO_NODE);
   }
   if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
-  return makeState({ ...state, role: role.kind === 'follower' ? FOLLOWER : role, leader: NO_NODE });
+  return makeState({ ...state, role: FOLLOWER, leader: NO_NODE });
 }
 
 /**

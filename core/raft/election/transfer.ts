@@ -4,6 +4,7 @@ import { lastIndex } from '../state/log-view.ts';
 import { hasVoter, memberWithId } from '../state/members.ts';
 import { isVoter } from '../state/observers.ts';
 import { refuse, stepDown } from '../state/step-down.ts';
+import { assert } from '../types/invariant.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { TimeoutNow } from '../types/message.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
@@ -84,7 +85,8 @@ export function announceTransfer<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const role = state.role;
-  if (role.kind !== 'leader' || role.transfer === null || role.transfer.announced) return state;
+  assert(role.kind === 'leader', 'only a leader transfers leadership');
+  if (role.transfer === null || role.transfer.announced) return state;
   const { target, request, tag } = role.transfer;
   const peer = role.progress[target];
   if (peer === undefined || peer.match < lastIndex(state.durable.log)) return state;

@@ -1,5 +1,6 @@
 import type { Micros } from '../../process/process.ts';
 import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
+import { assert } from '../types/invariant.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
@@ -19,7 +20,8 @@ export function onConfigurationCommit<M extends MachineTypes>(
 ): RaftState<M> {
   const role = state.role;
   const index = state.configuration.index;
-  if (role.kind !== 'leader' || index <= before) return state;
+  assert(role.kind === 'leader', 'only a leader commits a configuration by itself');
+  if (index <= before) return state;
   noteCommitted(state.durable.log, state.configuration, before, state.commit, out);
   if (index > state.commit) return state;
   const released = role.progress.map((peer) =>

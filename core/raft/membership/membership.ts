@@ -7,6 +7,7 @@ import { memberWithId, voterCount, wasRemoved } from '../state/members.ts';
 import { quorumSentAt } from '../state/quorum.ts';
 import { refuse } from '../state/step-down.ts';
 import type { Configuration, Member, MembershipChange, Suffrage } from '../types/configuration.ts';
+import { assert } from '../types/invariant.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { ConfigurationEntry } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
@@ -206,11 +207,11 @@ export function advanceCatchUp<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const role = state.role;
-  if (role.kind !== 'leader') return state;
+  assert(role.kind === 'leader', 'only a leader has peers');
   const peer = role.progress[id];
-  const membershipChange = peer?.membershipChange;
-  if (peer === undefined || membershipChange?.kind !== 'catching-up' || peer.match < membershipChange.target)
-    return state;
+  assert(peer?.membershipChange?.kind === 'catching-up', 'the peer is catching up');
+  const { membershipChange } = peer;
+  if (peer.match < membershipChange.target) return state;
   const member = memberWithId(state.configuration, id);
   const wasRoundShort = now - membershipChange.since <= state.fixed.options.electionTimeout;
   if (wasRoundShort && member !== undefined && role.transfer === null && mayChange(state, role)) {

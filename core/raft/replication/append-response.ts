@@ -80,7 +80,7 @@ export function onAppendResponse<M extends MachineTypes>(
   const committed =
     after.match > peer.match && after.match > state.commit ? advanceCommit(updated, now, out) : updated;
   const served = role.reads.length === 0 ? committed : serveReads(committed, out);
-  const announced = role.transfer === null ? served : announceTransfer(served, out);
+  const announced = announceTransfer(served, out);
   return after.membershipChange === null ? announced : advanceMembershipChange(announced, from, now, out);
 }
 
@@ -287,7 +287,7 @@ function advanceMembershipChange<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const role = state.role;
-  if (role.kind !== 'leader') return state;
+  assert(role.kind === 'leader', 'a response of its own term does not depose a leader');
   const peer = role.progress[from];
   const membershipChange = peer?.membershipChange;
   if (peer === undefined || membershipChange === undefined || membershipChange === null) return state;

@@ -1,4 +1,5 @@
 import type { Micros } from '../../process/process.ts';
+import { assert } from '../types/invariant.ts';
 import { applyCommitted } from './apply.ts';
 import { makeState } from '../state/constructors.ts';
 import { lastIndex } from '../state/log-view.ts';
@@ -20,7 +21,7 @@ export function advanceCommit<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const role = state.role;
-  if (role.kind !== 'leader') return state;
+  assert(role.kind === 'leader', 'only a leader counts replicas');
   const own = lastIndex(state.durable.log);
   // Most responses do not complete a quorum, and counting detects that more cheaply than computing the
   // quorum's index.

@@ -1,5 +1,6 @@
 import type { Micros } from '../../process/process.ts';
 import { makeLeader, withProgress, withRole } from '../state/constructors.ts';
+import { assert } from '../types/invariant.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { quorumSize } from '../state/quorum.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
@@ -17,7 +18,7 @@ export function onHeartbeatTimer<M extends MachineTypes>(
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
-  if (state.role.kind !== 'leader') return state;
+  assert(state.role.kind === 'leader', 'only a leader sends heartbeats');
   const options = state.fixed.options;
   const role = dropSilentPeers(recordOwnContact(state, state.role, now), now, 2 * options.electionTimeout);
   const contact = role.quorumSentAt > role.electedAt ? role.quorumSentAt : role.electedAt;

@@ -15,11 +15,7 @@ export function configurationOfEntry(entry: ConfigurationEntry, index: LogIndex)
 
 /** Returns the member with this node id, regardless of its incarnation. */
 export function memberWithId(configuration: Configuration, id: NodeId): Member | undefined {
-  const members = configuration.members;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member !== undefined && member.id === id) return member;
-  }
+  for (const member of configuration.members) if (member.id === id) return member;
   return undefined;
 }
 

@@ -43,10 +43,8 @@ export function quorumMatch(
   own: LogIndex,
 ): LogIndex {
   const values: number[] = [];
-  const members = configuration.members;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member === undefined || member.suffrage !== 'voter') continue;
+  for (const member of configuration.members) {
+    if (member.suffrage !== 'voter') continue;
     values.push(member.id === self ? own : (peers[member.id]?.match ?? 0));
   }
   return reachedByMajority(values);
@@ -63,12 +61,10 @@ export function quorumHoldsMore(
   own: LogIndex,
   threshold: LogIndex,
 ): boolean {
-  const members = configuration.members;
   let voters = 0;
   let more = 0;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member === undefined || member.suffrage !== 'voter') continue;
+  for (const member of configuration.members) {
+    if (member.suffrage !== 'voter') continue;
     voters += 1;
     if ((member.id === self ? own : (peers[member.id]?.match ?? 0)) > threshold) more += 1;
   }
@@ -78,10 +74,8 @@ export function quorumHoldsMore(
 /** Returns the latest heartbeat round that a quorum has acknowledged. `own` is the leader's current round. */
 export function quorumRound(configuration: Configuration, peers: Peers, self: NodeId, own: number): number {
   const values: number[] = [];
-  const members = configuration.members;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member === undefined || member.suffrage !== 'voter') continue;
+  for (const member of configuration.members) {
+    if (member.suffrage !== 'voter') continue;
     values.push(member.id === self ? own : (peers[member.id]?.ackedRound ?? NO_ROUND));
   }
   return reachedByMajority(values);
@@ -98,9 +92,8 @@ export function quorumSentAt(
   own: Micros,
 ): Micros {
   const values: number[] = [];
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member === undefined || member.suffrage !== 'voter') continue;
+  for (const member of members) {
+    if (member.suffrage !== 'voter') continue;
     values.push(member.id === self ? own : (peers[member.id]?.ackedSentAt ?? NEVER));
   }
   return reachedByMajority(values);
@@ -118,13 +111,11 @@ export function laterQuorumSentAt(
   own: Micros,
   threshold: Micros,
 ): Micros {
-  const members = configuration.members;
   let voters = 0;
   let later = 0;
   let oldest = own;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member === undefined || member.suffrage !== 'voter') continue;
+  for (const member of configuration.members) {
+    if (member.suffrage !== 'voter') continue;
     voters += 1;
     const sentAt = member.id === self ? own : (peers[member.id]?.ackedSentAt ?? NEVER);
     if (sentAt <= threshold) continue;

@@ -1,3 +1,4 @@
+import { assert } from '../types/invariant.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { NOT_FOUND } from '../types/sentinels.ts';
@@ -44,7 +45,7 @@ export function recordResult<M extends MachineTypes>(
   index: LogIndex,
 ): Sessions<M> {
   const session = sessions[position];
-  if (session === undefined) return sessions;
+  assert(session !== undefined, 'a result is recorded for an open session');
   const changed = sessions.slice();
   changed[position] = { id: session.id, sequence, result, usedAt: index };
   return changed;

@@ -103,7 +103,7 @@ export function becomeFollower<M extends MachineTypes>(
   return role;
 }
 
-/** Becomes or stays the follower of `leader` in `term`. Call after the term is saved. */
+/** Becomes the follower of `leader` in `term`, which it is not yet. Call after the term is saved. */
 export function followLeader<M extends MachineTypes>(
   state: RaftState<M>,
   leader: NodeId,
@@ -114,7 +114,7 @@ export function followLeader<M extends MachineTypes>(
   assert(isNewTerm || state.role.kind !== 'leader', 'a leader hears of no other leader in its term');
   assert(isNewTerm || state.leader === NO_NODE || state.leader === leader, 'a term has one leader');
   const role = endRole(state, leader, out);
-  if (isNewTerm || state.leader !== leader) out.note({ kind: 'leader-known', term, leader });
+  out.note({ kind: 'leader-known', term, leader });
   const transfer = role.transfer;
   if (transfer === null) return role;
   out.clearTimer(TRANSFER);

@@ -21,7 +21,6 @@ import {
   onDiscoveryMessage,
   restartSearch,
   stopSearching,
-  seesCluster,
   startDiscovery,
 } from '../index.ts';
 import type {
@@ -258,7 +257,7 @@ export class Deployment {
       self: { node: id, incarnation, address },
       cluster,
       reserved: false,
-      connected: seesCluster(discovery),
+      connected: contactsOf(discovery).some(({ cluster }) => cluster !== 0),
       contacts: blankContacts(discovery),
       settings: member.settings,
     };
