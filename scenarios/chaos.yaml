@@ -43,6 +43,7 @@ chaos:
     balancer: 22%
     checkTimeout: 85%
     drift: 50%
+    steadyLatency: 25%
     overloadedClients: 10%
     busyClients: 25%
     fallingLeaders: 30%

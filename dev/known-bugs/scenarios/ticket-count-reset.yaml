@@ -1,6 +1,6 @@
 name: ticket-count-reset
 summary: a known bug
-seed: 2
+seed: 3
 system: controllers
 cluster: { nodes: 2..5, spares: 1..2, config: { raft: { electionTimeout: 2.2s..5s, heartbeatTimeout: 1s..3s }, controller: { heartbeat: { base_timeout: 2s, dynamic_adjustment: true }, state_sync_interval: 5s } } }
 network: { latency: 50ms..200ms, duplicate: 0%..2% }

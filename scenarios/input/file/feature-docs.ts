@@ -2,7 +2,7 @@ import type { FeatureName } from './scenario-keywords.ts';
 
 /** What each feature of `chaos.features` does, for the reference and for editors. */
 export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
-  bootstrap: 'All nodes start blank, and bootstrap the cluster together under faults.',
+  bootstrap: 'All nodes start blank, and bootstrap the cluster together under faults and a competing `init`.',
   init: 'All nodes start blank, and the operator bootstraps one of them. Not with `bootstrap`.',
   eviction:
     'Some members fall silent, and the leader removes them after a few seconds. Not with `bootstrap`.',
@@ -26,7 +26,7 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   pacedClients:
     'Lowers the rate of requests that other features draw to what the clients can sustain during faults. Not with `overloadedClients`.',
   unfitNodes:
-    'An operator tries to join blank nodes of an older version, a newer version and another deployment.',
+    'An operator tries to join blank nodes of an older version, a newer version and another deployment, and mistypes addresses.',
   faultsByRole:
     'The links of a follower, a learner, a joining node and a removed one are cut, clogged or lose everything.',
   busyClients: 'Clients send bursts of requests for few keys. Not with `fewSessions`.',
@@ -62,6 +62,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'Further settings get unusual values, each in a share of these seeds. For example, `maxItems` is one to four.',
   lateCopies:
     'The first message of each kind arrives again after its receiver has compacted its log, changed its term or restarted.',
+  steadyLatency:
+    'For the first minute, all messages take the same time, give or take a microsecond, so that they arrive together and at deadlines. Not with `drift`.',
   everyJoiner:
     'The operator asks blank, voting, learning, removed, wiped, reinitialized, replaced and reserved nodes to join, with and without a leader.',
 };

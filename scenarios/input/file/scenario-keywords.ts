@@ -124,6 +124,7 @@ export const FEATURE_NAMES = [
   'pacedClients',
   'absentVoter',
   'lateCopies',
+  'steadyLatency',
   'everyJoiner',
 ] as const;
 

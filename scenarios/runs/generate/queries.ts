@@ -14,6 +14,7 @@ const TARGETS = [
   '/health-checks?type=short',
   '/health-checks/controller/raft?type=short&x=1',
   '/health-checks?x=type=short',
+  '/health-checks?type',
   '/health-checks/',
   '/health-checks/v1/controller/raft',
   '/raft-checks',

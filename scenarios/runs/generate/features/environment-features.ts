@@ -15,9 +15,11 @@ import { generateFaultsByRole } from './faults-by-role.ts';
 import { generateJoinsOfEveryKind } from './every-joiner.ts';
 import { EARLY_COPIES, generateLateCopies } from './late-copies.ts';
 import { generateLateMessages } from './late-messages.ts';
+import { mistypedAddress } from './mistyped-address.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
 import { generateLongOutage, generateQuorumLoss } from './outages.ts';
 import { generateMissedReplacement, OUTDATED_VOTER } from './replacement.ts';
+import { STEADY_LATENCY } from './steady-latency.ts';
 import { sustainableRate } from './sustainable-rate.ts';
 import { generateSecondCluster } from './second-cluster.ts';
 
@@ -93,6 +95,11 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   unfitNodes: { label: 'unfit nodes', actions: generateUnfitJoins },
   faultsByRole: { label: 'faults by role', actions: generateFaultsByRole },
   lateCopies: { label: 'late copies', opening: EARLY_COPIES, actions: generateLateCopies },
+  steadyLatency: {
+    label: 'steady latency',
+    fits: (_nodes, earlier) => !earlier.includes('drift'),
+    opening: STEADY_LATENCY,
+  },
   everyJoiner: { label: 'every joiner', actions: generateJoinsOfEveryKind },
   pacedClients: {
     label: 'paced clients',
@@ -124,10 +131,20 @@ function burstyClients(label: string, rate: readonly [number, number]): Feature 
   };
 }
 
-/** Requests the join of each blank outsider, so that a comparison of settings is tested from both sides. */
-function generateUnfitJoins({ end }: FaultContext, stream: Stream): readonly ScenarioAction[] {
+/**
+ * Requests the join of each blank outsider, so that a comparison of settings is tested from both sides, and joins with
+ * many mistyped addresses, most of which are refused at once.
+ */
+function generateUnfitJoins({ end, voters }: FaultContext, stream: Stream): readonly ScenarioAction[] {
   const blank = OUTSIDERS.filter((name) => name !== FOREIGN);
-  return blank.map((node) => ({ at: stream.int(0, end), operator: { kind: 'join', node } }));
+  const mistyped = Array.from({ length: 12 }, () => {
+    const node = stream.pick(voters);
+    return { node, address: mistypedAddress(node, stream) };
+  });
+  return [...blank.map((node) => ({ node })), ...mistyped].map((request) => ({
+    at: stream.int(0, end),
+    operator: { kind: 'join', ...request },
+  }));
 }
 
 /** Generates a join with a fault at one of its steps. Sometimes the node's API comes up later than its Raft port. */

@@ -1,4 +1,4 @@
-import { SECOND } from '../../../../sim/index.ts';
+import { ACTOR, SECOND } from '../../../../sim/index.ts';
 import type { Micros, Stream } from '../../../../sim/index.ts';
 import type { ScenarioAction } from '../../../input/file/scenario.ts';
 import { generateFault } from '../single-fault.ts';
@@ -44,5 +44,11 @@ function disturbBootstrap(context: FeatureContext, stream: Stream): readonly Sce
   return [
     ...faults,
     ...stragglers.flatMap((node) => delayMessages(node, 0, SLOW_PERIOD, LONGEST_FAULT, stream)),
+    // A node that has promised may be an initial member, so it must not create a cluster of its own.
+    {
+      at: 0,
+      after: { state: 'founding-promise', within: SLOW_PERIOD },
+      operator: { kind: 'init', node: ACTOR },
+    },
   ];
 }

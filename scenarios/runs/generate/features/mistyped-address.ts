@@ -28,6 +28,9 @@ function anyHost(member: NodeRef, stream: Stream): string {
         `${member}_a`,
         '::1',
         '[::1',
+        // The longest name has 253 characters.
+        `${'a.'.repeat(126)}a`,
+        `${'a.'.repeat(126)}aa`,
         '',
       ]);
     case 'IPv4':

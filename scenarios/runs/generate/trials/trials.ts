@@ -25,6 +25,13 @@ const FAULTS: Weights = [
 const OF_MEMBERS: Weights = [...FAULTS, ['request', 5]];
 const OF_JOINS: Weights = [...OF_MEMBERS, ['wipe', 3], ['apiDown', 1]];
 
+/** The steps of a join at which a node learns of the new member, each with that node. */
+const NEW_MEMBERSHIP_SEEN = [
+  ['addition-proposed', ACTOR],
+  ['addition-committed', '@follower'],
+  ['join-bound', ACTOR],
+] as const;
+
 /** The max duration of a trial's fault. It outlasts the documented threshold of the leaderless warning. */
 const LONGEST_FAULT: Micros = 25 * SECOND;
 
@@ -66,9 +73,11 @@ export function generateTrials(
     generateTrial(context, steps, weights, { at, within: 3 * within }, LONGEST_FAULT, stream);
   // Joins reach their last steps only if they are left alone until then.
   const isLate = stream.chance(0.3);
+  const copies = context.streams.stream('draw/trials/copies');
   return [
     ...periods(end, ...(isLate ? [6] : [3, 4])).flatMap((period) => [
       ...replaceMember(context, period, stream),
+      ...redeliverToNewMembership(context, period, copies),
       ...(stream.chance(0.2) ? trial(PROTOCOLS.removal, OF_MEMBERS, period) : []),
       ...trial(isLate ? NEW_MEMBER_STEPS : PROTOCOLS.join, OF_JOINS, period),
     ]),
@@ -194,6 +203,22 @@ function replaceMember(
     ...(stream.chance(0.85) ? [{ at, after: removed(wiped), fault: wipe }] : []),
     { at, after: removed(wiped + wipe.for + stream.int(1, trip)), operator: join(PEER) },
   ];
+}
+
+/**
+ * Delivers the last messages of a replaced member to those who have just added its successor, and the last messages for
+ * it to that successor. No delay is that exact, and the outage in between loses most delayed messages.
+ */
+function redeliverToNewMembership(
+  context: FeatureContext,
+  { at, within }: Period,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  return NEW_MEMBERSHIP_SEEN.filter(() => stream.chance(0.3)).map(([state, node]) => ({
+    at,
+    after: awaited(state, within, drawMultiple(stream, roundTrip(context), 0, 0.5)),
+    fault: { kind: 'redeliver', node, messages: 'last' },
+  }));
 }
 
 function memberToReplace(context: FeatureContext, stream: Stream): NodeRef | null {
