@@ -30,6 +30,15 @@ const meter = (guard: string): string => `
   open();
   export const measure = () => new Promise((done) => (waiting.push(done), socket.write('ping')));`;
 
+/** A client that opens a further connection if all are busy, and has no timeouts. */
+const POOL = `import { connect } from 'node:net';
+  const idle = [];
+  export function measure() {
+    const socket = idle.pop() ?? connect(7000, 'hub');
+    socket.write('ping');
+    return new Promise((done) => socket.once('data', () => done(idle.push(socket))));
+  }`;
+
 /** Returns a guard that calls `action` if nothing has arrived for some seconds, and pings meanwhile. */
 const heartbeat = (seconds: number, action = 'own.destroy()'): string => `
   const own = socket;
@@ -47,11 +56,35 @@ function systemWith(guard: string, parts: Partial<SystemParts> = {}): DefinedSys
 }
 
 const faults = [{ at: 2 * SECOND, fault: { kind: 'blackhole', node: 'meter' } }] as const;
+const both = [...faults, { at: 2 * SECOND, fault: { ...faults[0].fault, connection: 'next' } }] as const;
 
 async function outcomeOf(guard: string, parts: Partial<SystemParts> = {}) {
   const { violation, findings = [], ...run } = await observedRun(systemWith(guard, parts), { faults });
   return { ...run, violated: violation?.property, warnings: findings.map(({ text }) => text) };
 }
+
+describe('a new connection that goes silent in its handshake', () => {
+  it('is a violation if the program starts its heartbeat only after the first response', async () => {
+    const guard = `socket.write('login'); socket.once('data', () => { ${heartbeat(4)} });`;
+    expect((await observedRun(systemWith(guard), { faults })).violation).toBe(null);
+    const { violation } = await observedRun(systemWith(guard), { faults: both });
+    expect(violation?.property).toBe('answers-in-the-end');
+  });
+
+  it.each([4, 400])('passes if a timeout of %d s covers the handshake too', async (seconds) => {
+    const { violation, findings, counts } = await observedRun(systemWith(heartbeat(seconds)), {
+      faults: both,
+    });
+    expect({ violation, findings }).toEqual({ violation: null, findings: undefined });
+    expect(counts.effectiveFaults).toEqual({ blackhole: 2 });
+  });
+
+  it('is spared while the program still holds another silent connection', async () => {
+    const nodes = { hub: programWith(HUB), meter: programWith(POOL) };
+    const { counts } = await observedRun(systemWith('', { nodes }), { faults: both });
+    expect(counts.effectiveFaults).toEqual({ blackhole: 1 });
+  });
+});
 
 describe('a silent connection', () => {
   it('is a violation if the program never notices it, and serves no later request', async () => {
@@ -64,14 +97,7 @@ describe('a silent connection', () => {
   });
 
   it('gives only a warning if one call hangs on it, and later ones are served', async () => {
-    const pool = `import { connect } from 'node:net';
-      const idle = [];
-      export function measure() {
-        const socket = idle.pop() ?? connect(7000, 'hub');
-        socket.write('ping');
-        return new Promise((done) => socket.once('data', () => done(idle.push(socket))));
-      }`;
-    const nodes = { hub: programWith(HUB), meter: programWith(pool) };
+    const nodes = { hub: programWith(HUB), meter: programWith(POOL) };
     const { violated, warnings, properties } = await outcomeOf('', { nodes });
     expect(violated).toBe(undefined);
     expect(properties.filter(({ undecided }) => undecided !== undefined)).toEqual([]);
@@ -159,7 +185,9 @@ describe('a silent connection', () => {
       system.generate(seed).plan.faults.map(({ fault }) => fault),
     );
     expect(plans.filter((plan) => plan.some(({ kind }) => kind === 'blackhole'))).toEqual(
-      Array.from({ length: times }, () => [faults[0].fault]),
+      Array.from({ length: times }, (_, run) =>
+        (run === times - 1 ? both : faults).map(({ fault }) => fault),
+      ),
     );
   });
 });

@@ -56,7 +56,7 @@ const ONE_CALL_VIOLATES = [ANSWERS_IN_THE_END, 'no-leaked-transaction', 'no-leak
 
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
 const TIMEOUT_HINT =
-  'Close the connection after a response timeout. TCP keep-alive does not help while sent data is unacknowledged.';
+  'Close the connection after a response timeout, also during its login. TCP keep-alive does not help while sent data is unacknowledged.';
 const SHORTER_KEEP_ALIVE_HINT =
   'Shorten the delay of its TCP keep-alive, or give the connection a heartbeat or a response timeout.';
 

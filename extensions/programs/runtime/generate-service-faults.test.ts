@@ -179,3 +179,9 @@ it('a silent connection comes early, and replaces all faults but the deployment'
   const fifth = generatedFaults(withBlackhole, { faults: [UPGRADE, isolationAt(2)] })[4];
   expect(fifth).toMatchObject([UPGRADE, { fault: { kind: 'blackhole', node: 'app' } }]);
 });
+
+it('in every second run with a silent connection, the next connection goes silent too', () => {
+  const runs = generatedFaults(withBlackhole, {});
+  expect(runs.map(({ length }) => length)).toEqual(runs.map((_, run) => 1 + (run % 2)));
+  expect(runs[1]).toMatchObject([{ fault: { node: 'app' } }, { fault: { node: 'app', connection: 'next' } }]);
+});

@@ -77,6 +77,7 @@ export function withStartupFaults(
 /**
  * Replaces the faults of some runs with one silent connection. It comes early, so that most heartbeats notice it within
  * the run's usual length. It comes alone, because a restart would hide it, and because a lack of progress is blamed on it.
+ * In every second of these runs, the connection that replaces it goes silent too, during its handshake.
  */
 export function withBlackhole(
   input: SystemInput,
@@ -90,13 +91,15 @@ export function withBlackhole(
   const isOnlyKind = general.length === 0 && kinds.length === 1;
   const turn = Number.isSafeInteger(Number(input.seed))
     ? Number(input.seed)
-    : stream.int(1, BLACKHOLE_ONE_IN);
+    : stream.int(1, 2 * BLACKHOLE_ONE_IN);
   if (!isOnlyKind && (turn + 1) % BLACKHOLE_ONE_IN !== 0) return input;
   const percent = stream.int(5, 20);
   const at = start + Math.floor(((span.chaos - start) * percent) / 100 / MILLISECOND) * MILLISECOND;
   const fault = buildFault('blackhole', { node: stream.pick(connecting) });
+  const hitsHandshake = (turn + 1) % (2 * BLACKHOLE_ONE_IN) === 0;
+  const next = hitsHandshake ? [{ at, fault: { ...fault, connection: 'next' } } as const] : [];
   const deployment = plan.faults.filter((each) => descriptorOf(each.fault).scope === 'versions');
-  return { ...input, plan: { ...plan, faults: sortByTime([...deployment, { at, fault }]) } };
+  return { ...input, plan: { ...plan, faults: sortByTime([...deployment, { at, fault }, ...next]) } };
 }
 
 /**

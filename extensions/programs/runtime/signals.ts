@@ -45,6 +45,7 @@ export const FAULT_TIMERS: readonly string[] = [
   'holdResponse',
   'releaseResponse',
   'loseResponse',
+  'blackholeNext',
 ];
 
 /**

@@ -45,13 +45,27 @@ export const terminate: FaultDescriptor<'terminate'> = {
 export const blackhole: FaultDescriptor<'blackhole'> = {
   kind: 'blackhole',
   scope: 'programs',
-  fields: { node: NODE },
+  fields: {
+    node: NODE,
+    connection: {
+      type: 'choice',
+      values: ['open', 'next'],
+      doc: '`next` takes the next connection that the node opens while it holds no silent one, from its first data on. Default: `open`.',
+    },
+  },
   syntax: 'flat',
   doc: 'Drops all further packets of one TCP connection of this node, preferably one that it has opened. New connections work.',
   noun: ['silent connection', 'silent connections'],
   label: 'silent connection',
-  describe: ({ node }) => `drop all further packets of a connection of ${node}`,
-  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'blackhole' }),
+  describe: ({ node, connection }) =>
+    connection === 'next'
+      ? `drop the handshake of the next connection of ${node}`
+      : `drop all further packets of a connection of ${node}`,
+  effect: ({ node, connection }) => ({
+    kind: 'endConnection',
+    node,
+    signal: connection === 'next' ? 'blackholeNext' : 'blackhole',
+  }),
   simpler: () => [],
 };
 

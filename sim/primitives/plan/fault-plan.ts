@@ -116,8 +116,11 @@ export type Fault =
   | { readonly kind: 'redeliver'; readonly node: NodeRef; readonly messages?: 'first' | 'last' }
   /** Holds back all messages on the link, then delivers them in order. */
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
-  /** Drops all further packets of one TCP connection of a program, while new connections work. */
-  | { readonly kind: 'blackhole'; readonly node: NodeRef }
+  /**
+   * Drops all further packets of one TCP connection of a program, while others work. With `connection: 'next'`, that is
+   * the next one that it opens.
+   */
+  | { readonly kind: 'blackhole'; readonly node: NodeRef; readonly connection?: 'open' | 'next' }
   /** Makes a client give up its newest open HTTP request of the plan, and close that connection. */
   | { readonly kind: 'abandon'; readonly node: NodeRef }
   /** Holds back the connection on which a server has last sent a result to this program, while its others work. */

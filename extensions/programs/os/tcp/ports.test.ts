@@ -42,6 +42,7 @@ function machine(...draws: number[]) {
   });
   const kernel = usedParts as Kernel;
   const [main, child] = [new Ports(kernel), new Ports(kernel)];
+  Object.assign(kernel, { ports: main });
   child.join(main);
   return { clock, kernel, notes, main, child };
 }
@@ -221,12 +222,12 @@ it('resets only an established connection to another machine', () => {
 });
 
 it('silences a connection that it has opened, then one that it has accepted, then the next that sends data', () => {
-  const { main, clock, notes } = machine();
+  const { main, kernel, clock, notes } = machine();
   main.listen(80, ignore);
   main.handleSegment(PEER, syn('a'));
   main.handleSegment(PEER, { kind: 'ack', connection: 'a', to: 'server', received: 0, room: 1 });
   const [local, opened] = [connected(main, SELF), connected(main, PEER)];
-  for (let times = 0; times < 3; times += 1) main.silenceOne();
+  for (let times = 0; times < 3; times += 1) main.blackholes.silenceOne(kernel);
   const [spared, next] = [connected(main, PEER), connected(main, PEER)];
   local.write('a');
   main.settle();

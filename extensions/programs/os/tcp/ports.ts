@@ -3,7 +3,7 @@ import type { Micros, NodeIndex } from '../../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { recordReceipt, recordSender } from '../../runtime/labels/sending-lines.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { dropPacketsOf } from './blackhole.ts';
+import { Blackholes } from './blackhole.ts';
 import { Connection } from './connection.ts';
 import { PLACEHOLDER_USER } from './transport.ts';
 import type { ConnectionHost, WholeWrites } from './connection-host.ts';
@@ -58,8 +58,8 @@ export class Ports implements ConnectionHost {
   private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
   /** The nodes to which the program has tried to connect. */
   private readonly called = new Set<NodeIndex>();
-  /** Whether the next connection that sends data to another machine goes silent. */
-  private silencesNext = false;
+  /** The programs of a node share it. */
+  blackholes = new Blackholes();
   /**
    * The `Ports` of the main program and all its children, even exited ones. They all share this one array.
    */
@@ -145,32 +145,6 @@ export class Ports implements ConnectionHost {
     if (open.length > 0) this.kernel.random.pick(open).abort();
   }
 
-  /**
-   * Silences one of the node's connections to other machines, preferably one that it has opened. If it has none, the next
-   * one that sends data goes silent.
-   */
-  silenceOne(): void {
-    const { host, random } = this.kernel;
-    const open = this.established.filter(
-      ({ id, peer }) => !host.has(peer) && !host.silentConnections.has(id),
-    );
-    const opened = open.filter(({ side }) => side === 'client');
-    if (open.length > 0) dropPacketsOf(random.pick(opened.length > 0 ? opened : open), this.kernel);
-    else for (const each of this.family) each.silencesNext = true;
-  }
-
-  /** Whether the network drops a segment, because its connection is silent. */
-  private isDropped(node: NodeIndex, segment: Segment): boolean {
-    const { host } = this.kernel;
-    if (host.silentConnections.size > 0 && host.silentConnections.has(segment.connection)) return true;
-    if (!this.silencesNext || segment.kind !== 'data' || host.has(node)) return false;
-    const connection = this.endsOn(segment.to === 'client' ? 'server' : 'client').get(segment.connection);
-    if (connection === undefined) return false;
-    for (const each of this.family) each.silencesNext = false;
-    dropPacketsOf(connection, this.kernel);
-    return true;
-  }
-
   /** Sets the `backlog` of a port; 0 is the default. */
   setBacklog(port: number | string, backlog: number, host = EVERYWHERE.host): void {
     const listener = this.listeners.at(port, host);
@@ -183,7 +157,7 @@ export class Ports implements ConnectionHost {
 
   send(node: NodeIndex, segment: Segment): void {
     const { kernel, family } = this;
-    if (this.isDropped(node, segment)) return;
+    if (this.blackholes.drops(segment, node, kernel)) return;
     kernel.tap?.sent(segment);
     recordSender(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
@@ -202,6 +176,7 @@ export class Ports implements ConnectionHost {
    */
   join(others: Ports): void {
     this.family = others.family;
+    this.blackholes = others.blackholes;
     this.family.push(this);
   }
 
@@ -243,7 +218,8 @@ export class Ports implements ConnectionHost {
     if (connection.side === 'server') this.brokenIds.add(connection.id);
   }
 
-  private endsOn(side: Side): Map<string, Connection> {
+  /** The program's connections on one side, by id. */
+  endsOn(side: Side): Map<string, Connection> {
     return side === 'client' ? this.byId.client : this.byId.server;
   }
 
