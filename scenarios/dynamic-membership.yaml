@@ -23,7 +23,7 @@ chaos:
 # prettier-ignore
 exercise: [
   membership-events, membership-remembered, listed-members, peer-events, leader-events, mode-events,
-  listed-fields, one-cluster-id, forms, founding-agrees, gossip-decides-nothing, gossip-spreads,
+  listed-fields, one-cluster-id, forms, founding-agrees, gossip-spreads,
   searches-in-order, converges-in-3s, record-converges, one-leader-per-term, one-answer-200, state-digest,
   configuration-changed, learner-promoted
   ]

@@ -19,4 +19,4 @@ chaos:
   kinds: { isolate: 2, partition: 4, cut: 2, crash: 3, pause: 1 }
   armed: 60%
   atLeader: 10%
-exercise: [one-cluster-id, founding-agrees, gossip-decides-nothing, searches-in-order, join-atomic]
+exercise: [one-cluster-id, founding-agrees, searches-in-order, join-atomic]

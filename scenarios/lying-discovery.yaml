@@ -21,6 +21,6 @@ chaos:
   atLeader: 10%
 # prettier-ignore
 exercise: [
-  one-cluster-id, forms, founding-agrees, gossip-decides-nothing, gossip-spreads, searches-in-order,
+  one-cluster-id, forms, founding-agrees, gossip-spreads, searches-in-order,
   one-leader-per-term
   ]

@@ -1,4 +1,6 @@
 import type { ViolationDetail } from '../../sim/index.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
+import type { ControllerLayerSettings } from '../nodes/raft-cluster/system.ts';
 import { asMember } from '../nodes/raft-cluster/types.ts';
 import { Connectivity } from './availability/connectivity.ts';
 import { livenessExemptions } from './bounds.ts';
@@ -11,6 +13,8 @@ import type {
   View,
 } from './cluster.ts';
 import { Waits } from './time/waits.ts';
+
+const instances = new WeakMap<View, Map<typeof Checker, Checker>>();
 
 /**
  * The base of a monitor, or of a class to which a monitor passes its events. A subclass needs no constructor, because the
@@ -32,6 +36,11 @@ export class Checker implements ClusterMonitor {
     this.waits = new Waits(view, report, this.connectivity);
   }
 
+  /** The settings of the controller layer, for the checkers that run only with controllers. */
+  get controller(): ControllerLayerSettings {
+    return this.context.controller ?? missing('controller');
+  }
+
   name(node: number): string {
     return this.view.name(node);
   }
@@ -43,6 +52,24 @@ export class Checker implements ClusterMonitor {
 
   violate(property: string, node: number | null, detail: Omit<ViolationDetail, 'node'>): void {
     this.report.violate(property, { node, ...detail });
+  }
+
+  /** Reports a violation whose message is the node's name, followed by `deed`. */
+  blame(
+    property: string,
+    node: number,
+    deed: string,
+    detail: Omit<ViolationDetail, 'node' | 'message'>,
+  ): void {
+    const others = detail.others?.filter((other) => other !== node) ?? [];
+    this.violate(property, node, { ...detail, others, message: `${this.name(node)} ${deed}.` });
+  }
+
+  /** Returns the one instance of a checker that all others with this view share, and adds it to the `parts`. */
+  protected shared<C extends typeof Checker>(Part: C): InstanceType<C> {
+    const known = instances.getOrInsertComputed(this.view, () => new Map());
+    const part = known.getOrInsertComputed(Part, () => new Part(this.context, this.view, this.report));
+    return this.use(part) as InstanceType<C>;
   }
 
   /** Adds a monitor to the `parts`, whose hooks are called before this one's, and returns it. */
@@ -59,11 +86,18 @@ export class Checker implements ClusterMonitor {
   }
 }
 
-/** Returns the function that creates a family, whose monitor is an instance of this class. */
+/** Returns the function that creates a family, whose monitor has an instance of each of these classes. */
 export function familyOf(
   name: string,
   properties: ClusterFamily['properties'],
-  Monitor: typeof Checker,
+  ...checkers: readonly (typeof Checker)[]
 ): (context: ClusterContext) => ClusterFamily {
-  return (context) => ({ name, properties, monitor: (view, report) => new Monitor(context, view, report) });
+  return (context) => ({
+    name,
+    properties,
+    monitor(view, report) {
+      const parts = checkers.map((Part) => new Part(context, view, report));
+      return parts.length === 1 ? (parts[0] ?? {}) : { parts };
+    },
+  });
 }

@@ -10,6 +10,7 @@ import type {
   RaftOptions,
 } from '../../core/raft/index.ts';
 import type {
+  Input,
   Monitor,
   PropertyFamily,
   Reporter,
@@ -56,6 +57,19 @@ export interface ClusterFamily extends PropertyFamily<ClusterTypes> {
 
 /** Any message, request or response on the cluster's network. */
 export type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
+
+/** The state of any kind of node. */
+export type NodeState = ClusterTypes['State'];
+/** The durable image of any kind of node. */
+export type NodeDisk = ClusterTypes['Durable'];
+/** A request from a client or from the plan. */
+export type Request = ClusterTypes['Request'];
+/** The response to a {@link Request}. */
+export type Response = ClusterTypes['Response'];
+/** A line of a node's log. */
+export type Note = ClusterTypes['Note'];
+/** The input of a step, which is null for a start. */
+export type StepInput = Input<ClusterTypes> | null;
 
 /** The members of a cluster from the log index `index` onwards. */
 export type Configuration = Pick<CoreConfiguration, 'index' | 'members'>;

@@ -11,6 +11,7 @@ export const FORMER_IDS: Readonly<Record<string, readonly string[]>> = {
   'removal-is-final': ['departed-are-left'],
   'proposed-joins-are-known': ['refused-entries-are-known'],
   'join-settles': ['voters-are-marked'],
+  'founding-agrees': ['gossip-decides-nothing'],
   'searches-in-order': ['seeds-are-remembered', 'hints-are-followed'],
   'gossip-spreads': ['suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
   'preferred-leads': ['preferred-voters-are-watched'],

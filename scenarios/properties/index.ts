@@ -8,7 +8,6 @@ import { costs } from './measures/costs.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
 import { bootstrapAgreement } from './discovery/bootstrap-agreement.ts';
 import { failureDetection } from './discovery/failure-detection.ts';
-import { quorums } from './discovery/quorums.ts';
 import { asNamedIn } from './declaration.ts';
 import { search } from './discovery/search.ts';
 import { gossip } from './discovery/gossip.ts';
@@ -61,28 +60,27 @@ function controllerFamilies(
   context: ClusterContext,
   controller: ControllerLayerSettings,
 ): readonly ClusterFamily[] {
-  const statusDetails = perCluster(context, (own) => statuses(own, controller));
-  const joinDetails = joins(context, controller);
+  const statusDetails = perCluster(context, statuses);
+  const joinDetails = joins(context);
   return [
     measuringFor(statusDetails, statusConvergence(context)),
     leaderlessWarning(context, controller),
     measuringFor(joinDetails, joinValidation(context, controller)),
     statusDetails,
-    oneCluster(context, controller),
-    bootstrapAgreement(controller),
-    quorums(),
+    oneCluster(context),
+    bootstrapAgreement(context),
     search(context),
-    gossip(context, controller),
-    failureDetection(context, controller),
-    perCluster(context, (own) => eviction(own, controller)),
+    gossip(context),
+    failureDetection(context),
+    perCluster(context, eviction),
     leaderEndpoint(context),
     leaderChange(context),
-    clusterEventsFamily(),
-    operatorsView(),
-    outputs(),
+    clusterEventsFamily(context),
+    operatorsView(context),
+    outputs(context),
     joinDetails,
-    perCluster(context, (own) => operating(own, controller)),
-    loneRequests(context, controller),
+    perCluster(context, operating),
+    loneRequests(context),
     refusals(context),
     perCluster(context, (own) => preferredLeader(own, controller)),
     acceptsWork(context),

@@ -1,6 +1,6 @@
 name: gossip-counts-members
 summary: a known bug
-seed: 33
+seed: 3
 system: controllers
 cluster: { nodes: 3, config: { discovery: { bootstrapExpect: 3 } } }
 network: { order: fifo }
@@ -10,4 +10,4 @@ duration: 1.45689s
 recovery: 0s
 faults: []
 requests: []
-properties: [ gossip-decides-nothing ]
+properties: [ founding-agrees ]

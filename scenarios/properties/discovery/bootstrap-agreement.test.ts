@@ -6,6 +6,7 @@ import { partial } from '../testing/checker-cases.ts';
 import type { Payload } from '../cluster.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { bootstrapAgreement } from './bootstrap-agreement.ts';
+import { documented } from '../testing/controllers.ts';
 
 type Step = (fixture: MonitorFixture) => unknown;
 
@@ -77,7 +78,10 @@ it.each<[string, Step[], string[]]>([
     ['promise that is not', 'acceptance that is not'],
   ],
 ])('judges %s by the rules of Paxos, with a quorum of two', (_, steps, problems) => {
-  const fixture = new MonitorFixture(bootstrapAgreement({ ...DEFAULTS.controller, bootstrapExpect: 2 }), 4);
+  const fixture = new MonitorFixture(
+    bootstrapAgreement({ ...documented, controller: { ...DEFAULTS.controller, bootstrapExpect: 2 } }),
+    4,
+  );
   for (const step of steps) step(fixture);
   expect(fixture.violations.map(({ detail }) => detail.message)).toEqual(
     problems.map((text): unknown => expect.stringContaining(text)),
@@ -87,11 +91,13 @@ it.each<[string, Step[], string[]]>([
 it.each([
   [1, charter(7), 0, []],
   [1, null, 0, ['an init that bootstraps it']],
-  [2, charter(7), 2, [expect.stringContaining('2 disks that hold cluster 7')]],
+  [2, charter(7), 2, [expect.stringContaining('2 disks that hold it')]],
 ])(
   'trusts only a decision from before the run: start %i with %j',
   (starts, decided, bootstrapExpect, expected) => {
-    const fixture = new MonitorFixture(bootstrapAgreement({ ...DEFAULTS.controller, bootstrapExpect }));
+    const fixture = new MonitorFixture(
+      bootstrapAgreement({ ...documented, controller: { ...DEFAULTS.controller, bootstrapExpect } }),
+    );
     const durable = partial({ membership: { founding: { promised: ballot(0), accepted: null, decided } } });
     fixture.world.node(0).starts = starts - 1;
     fixture.start(2).start(0, durable, partial({ durable }));

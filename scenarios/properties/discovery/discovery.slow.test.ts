@@ -2,10 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { watchedScenario } from '../../observers/findings/testing/watched-scenario.ts';
 import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../input/file/defaults.ts';
-import { ControllerFixture } from '../testing/controllers.ts';
-import { asLeader } from '../testing/builders.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { bootstrapAgreement } from './bootstrap-agreement.ts';
-import { quorums } from './quorums.ts';
 import { runSabotaged, timerNamed } from './testing/sabotage.ts';
 
 const SECOND = 1_000_000;
@@ -216,7 +214,9 @@ describe('the property founding-agrees (S0.5, S2.8)', () => {
   it('fails on a single-node cluster, unless an operator has requested it from that node', () => {
     for (const bootstrapExpect of [0, 3]) {
       const alone = (ask: (b: ControllerFixture) => void): string[] => {
-        const b = new ControllerFixture(bootstrapAgreement({ ...DEFAULTS.controller, bootstrapExpect }));
+        const b = new ControllerFixture(
+          bootstrapAgreement({ ...documented, controller: { ...DEFAULTS.controller, bootstrapExpect } }),
+        );
         b.startController(0, 0).startController(1, 0);
         ask(b);
         return decides(decides(b, 0), 1).violated;
@@ -238,46 +238,5 @@ describe('the property founding-agrees (S0.5, S2.8)', () => {
         }),
       ).toEqual(violated);
     }
-  });
-});
-
-describe('the property gossip-decides-nothing (S0.7)', () => {
-  it('fails if a node leads without the votes of a majority, whatever gossip has reported', () => {
-    const b = new ControllerFixture(quorums()).startControllers();
-    const state = b.controller(0);
-    b.release(0, { ...state, raft: { ...state.raft, ...asLeader(state.raft, []) } });
-    expect(b.violated).toEqual(['gossip-decides-nothing']);
-  });
-
-  it('fails if a leader commits an entry that no majority has', () => {
-    const state = new ControllerFixture(quorums()).startControllers().controller(0);
-    const raft = { ...state.raft, ...asLeader(state.raft, []) };
-    const other = new ControllerFixture(quorums()).startController(1).startController(2);
-    other.startWith(0, { ...state, raft });
-    expect(other.violated).toEqual([]);
-    other.release(0, { ...state, raft: { ...raft, commit: raft.commit + 1 } });
-    expect(other.violated).toEqual(['gossip-decides-nothing']);
-  });
-
-  it('fails if fewer nodes than expected have promised an initial configuration', () => {
-    const b = new ControllerFixture(quorums()).startControllers();
-    const state = b.controller(0);
-    const { discovery } = state.fixed.settings;
-    const settings = { ...state.fixed.settings, discovery: { ...discovery, bootstrapExpect: 3 } };
-    const self = { node: 0, incarnation: 5, address: 'tls:a:1' };
-    const charter = { cluster: 5, founders: [self] };
-    const ballot = { round: 1, node: 0, incarnation: 5 };
-    const attempt = {
-      ballot,
-      promised: [self],
-      highestAccepted: null,
-      proposal: charter,
-      accepted: [],
-      rejected: false,
-    };
-    const founding = { ...state.membership.bootstrap, attempt };
-    const membership = { ...state.membership, bootstrap: founding };
-    b.release(0, { ...state, fixed: { ...state.fixed, settings }, membership });
-    expect(b.violated).toEqual(['gossip-decides-nothing']);
   });
 });

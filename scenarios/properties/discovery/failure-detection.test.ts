@@ -11,7 +11,7 @@ const BOUND = failureDetectedWithin(3, DEFAULTS.controller.gossip);
 /** Three controllers, of which the first has the given gossip entry for the third. */
 class FailureDetectionFixture extends ControllerFixture {
   constructor() {
-    super(failureDetection(documented, DEFAULTS.controller));
+    super(failureDetection(documented));
     this.startControllers();
     this.holds('alive', 0);
   }

@@ -87,8 +87,12 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
 ];
 
 function entryIn({ membership }: ControllerState, node: number): Entry | undefined {
-  for (const entry of membership.gossip.entries) if (entry.update.node === node) return entry;
-  return undefined;
+  return membership.gossip.entries.find(({ update }) => update.node === node);
+}
+
+/** Returns the gossip update that a controller holds about a node, if any. */
+export function updateAbout(node: number, state: ControllerState | undefined): GossipUpdate | undefined {
+  return state && entryIn(state, node)?.update;
 }
 
 const STATES_BY_SEVERITY = ['alive', 'suspect', 'dead'];

@@ -25,7 +25,10 @@ testCases(
   },
   (s, bench) => {
     const monitor = bench.monitor(
-      gossip(s.context, partial({ gossip: { probeTimeout: s.probeTimeout, probeInterval: 10 } })),
+      gossip({
+        ...s.context,
+        controller: partial({ gossip: { probeTimeout: s.probeTimeout, probeInterval: 10 } }),
+      }),
     );
     for (const now of [0, 5, 5]) {
       bench.world.now = now;

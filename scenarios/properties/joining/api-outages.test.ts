@@ -5,7 +5,7 @@ import { generateRun } from '../../runs/generate/generate-run.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { prepare } from '../../system/prepare.ts';
 import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
-import { ApiOutages } from './api-outages.ts';
+import { JoinFindings } from './join-findings.ts';
 
 function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
   const text = [
@@ -67,25 +67,31 @@ describe('an outage of the API (S2.1)', () => {
   });
 });
 
-const sentAt = (at: number, join = 7, layer = 'network') => ({ at, join, finding: { layer } });
+const sentAt = (at: number, join = 7, layer = 'network') => ({
+  kind: 'join-finding',
+  at,
+  join,
+  finding: { layer },
+});
 
 testCases(
   'accepts a network check if any response left outside the outage from 5 to 15 µs',
   {
     before: [] as object[],
     during: [sentAt(14)],
-    audit: { join: 7, node: 3, layer: 'network', outcome: 'passed' },
+    audit: { kind: 'join-audit', join: 7, node: 3, layer: 'network', outcome: 'passed' },
   },
-  (s, { world, report }) => {
-    const outages = new ApiOutages(world, report);
-    for (const response of s.before) outages.onResponseSent(3, 0, partial(response));
+  (s, bench) => {
+    const [{ world }, outages] = [bench, bench.checker(JoinFindings)];
+    for (const response of s.before) outages.onSend(3, 0, partial(response));
     world.now = 5;
-    for (const duration of [10, 1]) outages.onOutage(s.audit.node, duration);
+    for (const duration of [10, 1])
+      outages.onRequest(s.audit.node, 1, partial({ kind: 'api-outage', for: duration }));
     for (const response of s.during) {
       world.now = response.at;
-      outages.onResponseSent(3, 0, partial(response));
+      outages.onSend(3, 0, partial(response));
     }
-    outages.onAudit(0, partial(s.audit));
+    outages.onNote(0, partial(s.audit));
   },
   [
     [

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { patched } from '../../testing/patch.ts';
 import { configure, preparedDisk, voters, withEntries } from '../testing/builders.ts';
-import { LEADING } from '../testing/checker-cases.ts';
+import { Bench, LEADING } from '../testing/checker-cases.ts';
 import { CommittedMembers } from './committed-members.ts';
 import { BLANK_DISK } from './testing/disks.ts';
 
 it.each([{ 'membership.joining.cluster': 1 }, { 'membership.founding.decided.cluster': 1 }])(
   'follows the latest configuration of all states and of disks with %j',
   (cluster) => {
-    const members = new CommittedMembers();
+    const members = new Bench().checker(CommittedMembers);
     const isMember = () => members.isMember(1, 3, 4);
     expect(isMember()).toBe(false);
     members.recordState(1, LEADING);
@@ -20,11 +20,11 @@ it.each([{ 'membership.joining.cluster': 1 }, { 'membership.founding.decided.clu
       'configuration.index': 3,
       'configuration.members.2.incarnation': 9,
     });
-    expect(members.recordState(1, replaced)).toEqual({
+    expect(members.recordState(1, replaced)).toMatchObject({
       added: replaced.configuration.members.slice(2),
       removed: voters(3).slice(2),
     });
-    expect(members.recordState(1, LEADING)).toEqual({ added: [], removed: [] });
+    expect(members.recordState(1, LEADING)).toBeNull();
     expect(isMember()).toBe(false);
     expect(members.wasEverMember(1, 3, 4)).toBe(true);
   },

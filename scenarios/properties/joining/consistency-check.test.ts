@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { blankJoinDurable } from '../../../core/controller/index.ts';
 import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-fixture.ts';
 import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
-import { ConsistencyCheck } from './consistency-check.ts';
+import { JoinFindings } from './join-findings.ts';
 
 const fixture = (): JoinFixture => new JoinFixture();
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
@@ -75,18 +75,18 @@ const BOOTSTRAP = 'ctrl4.durable.membership.founding';
 testCases(
   'judges only the response to the current consistency check',
   {
-    'ctrl1.state': { raft: LEADING, fixed: {}, cluster: 1 },
+    'ctrl1.state': { raft: LEADING, fixed: { settings: { version: 'v2', discovery: {} } }, cluster: 1 },
     [JOB]: { join: 7, step: 'consistency', params: { node: 3, address: 'a' } },
     [BOOTSTRAP]: { decided: null, promised: { round: 1 } },
     from: 3,
-    response: { join: 7, finding: { layer: 'consistency', clusterInView: 0 } },
-    audit: { join: 7, node: 3, layer: 'consistency', outcome: 'passed' },
+    response: { kind: 'join-finding', join: 7, finding: { layer: 'consistency', clusterInView: 0 } },
+    audit: { kind: 'join-audit', join: 7, node: 3, layer: 'consistency', outcome: 'passed' },
   },
-  (s, { world, report }) => {
-    const check = new ConsistencyCheck(world, report);
-    check.onResponseSent(s.from, partial(s.response));
-    check.onResponseDelivered(0, s.from, partial(s.response));
-    check.onAudit(0, partial(s.audit));
+  (s, bench) => {
+    const check = bench.checker(JoinFindings);
+    check.onSend(s.from, 0, partial(s.response));
+    check.onDeliver(s.from, 0, partial(s.response));
+    check.onNote(0, partial(s.audit));
   },
   [
     ['about to bootstrap', {}],

@@ -1,272 +1,229 @@
-import type { MembershipMessage, MembershipNote } from '../../../core/controller/index.ts';
+import type { MembershipNote } from '../../../core/controller/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
-import type { Member, Reporter, View } from '../cluster.ts';
-import type { JoinAtomicity } from './join-atomicity.ts';
-import { STEPS_BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
-import type { JoinAudit } from './join-progress.ts';
+import { Checker } from '../checker.ts';
+import type { Member, NodeState, Note, Payload } from '../cluster.ts';
+import { appendedIn } from '../membership/appended.ts';
+import { CommittedMembers, memberKey } from './committed-members.ts';
+import { STEPS } from './join-progress.ts';
 
-type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
-type Check = Extract<MembershipMessage, { kind: 'join-check' }>;
-type JoinResponse = Extract<MembershipMessage, { kind: 'join-finding' | 'join-reserved' }>;
+type JoinAudit = Extract<MembershipNote, { kind: 'join-audit' }>;
+type JoinEnd = Extract<MembershipNote, { kind: 'join-ended' }>;
+
+/** The steps that must pass before the leader proposes the configuration entry. Each needs a response of the node. */
+const CHECKS = STEPS.slice(0, STEPS.indexOf('entry'));
+
+/** The record of one join at the leader that carries it out. */
+interface Progress {
+  readonly leader: number;
+  readonly join: number;
+  readonly node: number;
+  /** The number of {@link STEPS} that have passed. */
+  passed: number;
+  /** Whether a step has failed or the join has ended, so that no further step may follow. */
+  hasEnded: boolean;
+  /** The steps for which the node's response has arrived. */
+  readonly responses: Set<string>;
+  /** The member incarnation in the node's first response to the reservation, or -1. */
+  ticket: number;
+}
 
 /**
- * Compares the join steps that leaders log with the messages and disks that the monitor has observed:
+ * Compares what a leader logs of a join, and the members that it adds, with the messages that have really arrived:
  *
  * - join-order: the steps pass in their order, and only such a join adds a member.
- * - join-rejects-unreachable: a step passes only if the node's response has arrived during the same join.
- * - join-enters-as-learner: no new member is a voter at once.
+ * - join-rejects-unreachable: a check passes only if the node's response has arrived during the same join.
  * - join-refusals-explained: a logged refusal has a finding and a hint.
+ * - join-atomic: a new member has its reservation's ticket, only a bound node is reported as joined, and a definite
+ *   refusal adds no member.
  *
  * No fault exempts a leader. One that is asked to join itself needs no responses.
  */
-export class JoinChecks {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly atomicity: JoinAtomicity;
-  /** By leader: the record of its current or last join. */
-  private readonly joins: (JoinProgress | undefined)[] = [];
+export class JoinChecks extends Checker {
+  readonly stepsOf = ['raft'];
+  readonly sendsOf = ['join-check'];
+  readonly deliversOf = ['join-finding', 'join-reserved'];
+  private readonly members = this.shared(CommittedMembers);
+  /** By leader: its current or last join. */
+  private readonly joins = new Map<number, Progress>();
+  /** The keys of the members that must never be committed, because their joins were refused. */
+  private readonly refused = new Set<string>();
 
-  constructor(view: View, report: Reporter, atomicity: JoinAtomicity) {
-    this.view = view;
-    this.report = report;
-    this.atomicity = atomicity;
+  onSend(leader: number, node: number, payload: Payload): void {
+    if (payload.kind !== 'join-check') return;
+    const deed = `sends the ${payload.layer} check to ${this.name(node)}`;
+    this.checkOrder(this.progressOf(leader, payload.join, node), payload.layer, deed);
   }
 
-  /**
-   * Returns the member incarnation (ticket) that `target` has issued for the leader's current join, or -1 if
-   * there is none.
-   */
-  ticketOf(leader: number, target: number): number {
-    const progress = this.joins[leader];
-    return progress?.target === target ? progress.ticket : -1;
+  onDeliver(node: number, leader: number, payload: Payload): void {
+    if (payload.kind !== 'join-finding' && payload.kind !== 'join-reserved') return;
+    const progress = this.find(leader, payload.join, node);
+    progress?.responses.add(payload.kind === 'join-finding' ? payload.finding.layer : 'reservation');
+    if (payload.kind === 'join-reserved' && progress?.ticket === -1) progress.ticket = payload.ticket;
   }
 
-  /** Forgets the last join of a node that has started blank. Join numbers are unique only within one cluster. */
-  onBlankStart(node: number): void {
-    this.joins[node] = undefined;
+  onNote(leader: number, note: Note): void {
+    if (note.kind === 'join-audit') this.checkAudit(leader, note);
+    if (note.kind !== 'join-ended') return;
+    const progress = this.find(leader, note.join, note.node);
+    if (note.outcome === 'joined' || note.outcome === 'repeated') this.checkSuccess(leader, note, progress);
+    else this.checkRefusal(leader, note, progress);
+    if (progress !== undefined) progress.hasEnded = true;
   }
 
-  /** Checks that a check request that a leader sends is for the next step of its join. */
-  onCheckSent(leader: number, target: number, { join, layer }: Check): void {
-    const progress = this.progressOf(leader, join, target);
-    const nextStep = STEPS[progress.passed];
-    if (nextStep === layer && !progress.hasEnded) return;
-    this.violate(
-      'join-order',
-      leader,
-      target,
-      `sends the ${layer} check to ${this.name(target)} out of order`,
-      {
-        expected: progress.hasEnded ? 'no further check' : `the check of ${nextStep ?? 'nothing'}`,
-        seen: `${layer}, ${formatProgress(progress)}`,
-      },
-    );
+  onStep(node: number, before: NodeState | undefined, after: NodeState): void {
+    const cluster = asController(after)?.cluster ?? 0;
+    // Join numbers are unique only within one cluster.
+    if (before === undefined && cluster === 0) this.joins.delete(node);
+    for (const member of appendedIn(before, after)?.added ?? []) this.checkNewMember(node, cluster, member);
+    for (const { id, incarnation } of this.members.commit?.added ?? [])
+      if (this.refused.has(memberKey(cluster, id, incarnation)))
+        this.blameRefused(id, 'becomes a member although its join was refused', cluster, incarnation);
   }
 
-  /** Records that a node's response has arrived at the leader. */
-  onResponseDelivered(leader: number, target: number, message: JoinResponse): void {
-    const progress = this.joins[leader];
-    if (progress?.join !== message.join || progress.target !== target) return;
-    if (message.kind === 'join-reserved') {
-      progress.recordResponse('reservation');
-      if (progress.ticket < 0) progress.ticket = message.ticket;
-    } else progress.recordResponse(message.finding.layer);
-  }
-
-  /**
-   * Checks the log record in which a leader reports the result of a join step. Steps must come in order, a
-   * passed step needs evidence, and a failed one needs an explanation.
-   */
-  onAudit(leader: number, audit: JoinAudit): void {
-    const { join, node, layer, outcome, found, remedy } = audit;
-    const progress = this.progressOf(leader, join, node);
-    this.report.exercise('join-order');
-    const nextStep = STEPS[progress.passed];
-    if (layer !== nextStep || progress.hasEnded) {
-      this.violate(
-        'join-order',
-        leader,
-        node,
-        `logs the ${layer} step of ${this.name(node)}'s join (${outcome}) out of order`,
-        {
-          expected: progress.hasEnded
-            ? 'no check after the join was aborted'
-            : `${nextStep ?? 'nothing'} next`,
-          seen: `${layer}, ${formatProgress(progress)}`,
-        },
-      );
-    }
-    if (outcome === 'passed') {
-      this.checkPassedStep(leader, progress, audit);
-      progress.passed += 1;
-      return;
-    }
-    progress.hasEnded = true;
-    this.report.exercise('join-refusals-explained');
-    if (found !== '' && remedy.endsWith('.')) return;
-    this.violate('join-refusals-explained', leader, node, `refuses ${this.name(node)} without a reason`, {
-      expected: 'the finding, and a hint in a full sentence',
-      seen: `finding '${found}', hint '${remedy}'`,
+  private checkOrder(progress: Progress, step: string, deed: string): void {
+    const next = progress.hasEnded ? undefined : STEPS[progress.passed];
+    if (step === next) return;
+    this.blame('join-order', progress.leader, `${deed} out of order`, {
+      others: [progress.node],
+      expected: next === undefined ? 'no further step' : `${next} next`,
+      seen: `${step}, ${formatProgress(progress)}`,
     });
   }
 
-  /** Checks that the node has responded to a step that the leader has logged as passed. */
-  private checkPassedStep(leader: number, progress: JoinProgress, { layer, node }: JoinAudit): void {
-    // A leader that is asked to join itself sends no requests.
+  private checkAudit(leader: number, { join, node, layer, outcome, found, remedy }: JoinAudit): void {
+    const [name, progress] = [this.name(node), this.progressOf(leader, join, node)];
+    this.report.exercise('join-order');
+    this.checkOrder(progress, layer, `logs the ${layer} step of ${name}'s join (${outcome})`);
+    if (outcome !== 'passed') {
+      progress.hasEnded = true;
+      const deed = `refuses ${name} without a reason`;
+      return checkExplanation(this, leader, deed, { node, found, remedy }, null);
+    }
+    progress.passed += 1;
     if (node === leader) return;
     this.report.exercise('join-rejects-unreachable');
-    if (STEPS.indexOf(layer) < STEPS_BEFORE_ENTRY && !progress.hasResponse(layer)) {
-      const who = this.name(node);
-      this.violate(
-        'join-rejects-unreachable',
-        leader,
-        node,
-        `passes the ${layer} step of ${who}, which has not responded`,
-        {
-          expected: 'a response that has arrived during this join',
-          seen: 'none',
-        },
-      );
-    }
+    if (!CHECKS.includes(layer) || progress.responses.has(layer)) return;
+    const detail = { others: [node], expected: 'a response that has arrived during this join', seen: 'none' };
+    const deed = `passes the ${layer} step of ${name}, which has not responded`;
+    this.blame('join-rejects-unreachable', leader, deed, detail);
   }
 
-  /** Checks a leader's log line about the outcome of a join against the steps that the join has passed. */
-  onJoinEnd(leader: number, { cluster, join, node, outcome, found, remedy }: JoinEndNote): void {
-    const isRefused = outcome !== 'joined' && outcome !== 'repeated';
-    const progress = this.joins[leader];
-    const current = join >= 0 && progress?.join === join && progress.target === node ? progress : undefined;
-    if (isRefused) {
-      this.report.exercise('join-refusals-explained');
-      // A request that is refused before a join or its first check begins has no audit record.
-      const isAudited = join < 0 || outcome === 'INVALID_ADDRESS' || current?.hasEnded === true;
-      if (!isAudited || found === '' || !remedy.endsWith('.')) {
-        this.violate(
-          'join-refusals-explained',
-          leader,
-          node,
-          `ends a join with ${outcome} without saying why`,
-          {
-            expected: 'an audit of what was checked, what was found, and what to do',
-            seen: `finding '${found}', hint '${remedy}'${isAudited ? '' : ', no audit'}`,
-          },
-        );
-      }
-      if (outcome !== 'TIMEOUT' && outcome !== 'NO_LEADER' && current !== undefined && current.ticket >= 0) {
-        this.atomicity.onRefusal(leader, cluster, node, current.ticket);
-      }
-    } else if (outcome === 'repeated' && current !== undefined) {
+  private checkRefusal(leader: number, end: JoinEnd, progress: Progress | undefined): void {
+    const { cluster, join, node, outcome } = end;
+    // A request that is refused before a join or its first check begins has no audit record.
+    const isAudited = join < 0 || outcome === 'INVALID_ADDRESS' || progress?.hasEnded === true;
+    const deed = `ends a join with ${outcome} without saying why`;
+    checkExplanation(this, leader, deed, end, isAudited ? null : 'audit');
+    const { ticket = -1 } = progress ?? {};
+    if (outcome === 'TIMEOUT' || outcome === 'NO_LEADER' || ticket < 0) return;
+    this.report.exercise('join-atomic');
+    this.refused.add(memberKey(cluster, node, ticket));
+    if (this.members.wasEverMember(cluster, node, ticket))
+      this.blameRefused(leader, 'has refused a join that was completed', cluster, ticket);
+  }
+
+  private checkSuccess(
+    leader: number,
+    { cluster, node, outcome }: JoinEnd,
+    progress: Progress | undefined,
+  ): void {
+    const name = this.name(node);
+    const seen = progress === undefined ? 'no such join' : formatProgress(progress);
+    if (outcome === 'repeated') {
+      if (progress === undefined) return;
       this.report.exercise('join-order');
-      if (current.passed !== 2) {
-        this.violate(
-          'join-order',
-          leader,
-          node,
-          `reports ${this.name(node)}'s join as a repetition after the wrong steps`,
-          {
-            expected: 'network and state passed, and nothing else',
-            seen: formatProgress(current),
-          },
-        );
-      }
-    } else if (outcome === 'joined' && current?.passed !== STEPS.length) {
-      this.violate(
-        'join-order',
-        leader,
-        node,
-        `reports that ${this.name(node)} has joined, although not all steps have passed`,
-        {
-          expected: `passed: ${STEPS.join(', ')}`,
-          seen: current === undefined ? 'no such join' : formatProgress(current),
-        },
-      );
-    }
-    if (current !== undefined) current.hasEnded = true;
-  }
-
-  /** Checks that a member that a leader has added to its configuration has passed a complete join. */
-  onMemberAdded(leader: number, member: Member): void {
-    const { id, incarnation, suffrage } = member;
-    const who = this.name(id);
-    this.report.exercise('join-enters-as-learner');
-    this.report.exercise('join-order');
-    this.report.exercise('join-rejects-unreachable');
-    if (suffrage === 'voter') {
-      this.violate('join-enters-as-learner', leader, id, `adds ${who} directly as a voter`, {
-        expected: 'a learner or a staging member',
-        seen: suffrage,
-      });
-    }
-    const progress = this.joins[leader];
-    if (
-      progress === undefined ||
-      progress.target !== id ||
-      progress.hasEnded ||
-      progress.passed < STEPS_BEFORE_ENTRY
-    ) {
-      this.violate(
-        'join-order',
-        leader,
-        id,
-        `proposes ${who} as a member before its join has passed all checks`,
-        {
-          expected: `passed: ${STEPS.slice(0, STEPS_BEFORE_ENTRY).join(', ')}`,
-          seen: progress?.target === id ? formatProgress(progress) : 'no join of this node',
-        },
-      );
+      const deed = `reports ${name}'s join as a repetition after the wrong steps`;
+      const expected = 'network and state passed, and nothing else';
+      if (progress.passed !== 2) this.blame('join-order', leader, deed, { others: [node], expected, seen });
       return;
     }
-    if (progress.stepWithoutResponse !== undefined) {
-      this.violate(
+    const deed = `reports that ${name} has joined, although`;
+    if (progress?.passed !== STEPS.length) {
+      const detail = { others: [node], expected: `passed: ${STEPS.join(', ')}`, seen };
+      this.blame('join-order', leader, `${deed} not all steps have passed`, detail);
+    }
+    this.report.exercise('join-atomic');
+    const { ticket = -1 } = progress ?? {};
+    if (this.members.isBound(cluster, node, ticket)) return;
+    const expected = `bound to cluster ${cluster} by ticket ${ticket}`;
+    this.blame('join-atomic', leader, `${deed} it is not bound`, { expected, seen: 'not bound' });
+  }
+
+  private checkNewMember(leader: number, cluster: number, { id, incarnation }: Member): void {
+    const fail = (property: string, how: string, expected: string, seen: string): void =>
+      this.blame(property, leader, `proposes ${this.name(id)} ${how}`, { others: [id], expected, seen });
+    this.report.exercise('join-order');
+    this.report.exercise('join-rejects-unreachable');
+    const progress = this.joins.get(leader);
+    if (progress?.node !== id || progress.hasEnded || progress.passed < CHECKS.length) {
+      const how = 'as a member before its join has passed all checks';
+      const seen = progress?.node === id ? formatProgress(progress) : 'no join of this node';
+      return fail('join-order', how, `passed: ${CHECKS.join(', ')}`, seen);
+    }
+    const silent = CHECKS.find((step) => !progress.responses.has(step));
+    if (silent !== undefined) {
+      const how = 'as a member, although it has not responded';
+      fail(
         'join-rejects-unreachable',
-        leader,
-        id,
-        `proposes ${who} as a member, although it has not responded`,
-        {
-          expected: 'responses to all checks, during this join',
-          seen: `none for ${progress.stepWithoutResponse}`,
-        },
+        how,
+        'responses to all checks, during this join',
+        `none for ${silent}`,
       );
     }
-    const cluster = asController(this.view.state(leader))?.cluster ?? 0;
-    if (progress.ticket !== incarnation || this.atomicity.isRefused(cluster, id, incarnation)) {
-      this.violate(
-        'join-atomic',
-        leader,
-        id,
-        `proposes ${who} under a ticket that is not its reservation's`,
-        {
-          expected: `ticket ${progress.ticket} of a join that is not refused`,
-          seen: `incarnation ${incarnation}`,
-        },
-      );
-    }
+    if (progress.ticket === incarnation && !this.refused.has(memberKey(cluster, id, incarnation))) return;
+    const expected = `ticket ${progress.ticket} of a join that is not refused`;
+    fail(
+      'join-atomic',
+      "under a ticket that is not its reservation's",
+      expected,
+      `incarnation ${incarnation}`,
+    );
   }
 
-  private progressOf(leader: number, join: number, target: number): JoinProgress {
-    const known = this.joins[leader];
-    if (known?.join === join && known.target === target) return known;
-    const progress = new JoinProgress(join, target);
-    this.joins[leader] = progress;
+  private blameRefused(node: number, deed: string, cluster: number, ticket: number): void {
+    const seen = `member ${ticket} committed in cluster ${cluster}`;
+    this.blame('join-atomic', node, deed, { expected: 'everything as it was before the join', seen });
+  }
+
+  private find(leader: number, join: number, node: number): Progress | undefined {
+    const known = this.joins.get(leader);
+    return known?.join === join && known.node === node ? known : undefined;
+  }
+
+  private progressOf(leader: number, join: number, node: number): Progress {
+    const fresh = {
+      leader,
+      join,
+      node,
+      passed: 0,
+      hasEnded: false,
+      responses: new Set<string>(),
+      ticket: -1,
+    };
+    const progress = this.find(leader, join, node) ?? fresh;
+    this.joins.set(leader, progress);
     return progress;
-  }
-
-  private name(node: number): string {
-    return this.view.name(node);
-  }
-
-  private violate(
-    property: string,
-    node: number,
-    target: number,
-    what: string,
-    { expected, seen }: { readonly expected: string; readonly seen: string },
-  ): void {
-    const message = `${this.name(node)} ${what}.`;
-    this.report.violate(property, { node, others: [target], message, expected, seen });
   }
 }
 
-function formatProgress({ passed, hasEnded }: JoinProgress): string {
+/** Checks join-refusals-explained for a log line or a response. `lacking` names a record that should have preceded it. */
+export function checkExplanation(
+  checker: Checker,
+  refuser: number,
+  deed: string,
+  { node, found, remedy }: Pick<JoinEnd, 'node' | 'found' | 'remedy'>,
+  lacking: 'audit' | 'log line' | null,
+): void {
+  checker.report.exercise('join-refusals-explained');
+  if (lacking === null && found !== '' && remedy.endsWith('.')) return;
+  checker.blame('join-refusals-explained', refuser, deed, {
+    others: [node],
+    expected: 'a logged refusal with its check, its finding, and a hint in a full sentence',
+    seen: `finding '${found}', hint '${remedy}'${lacking === null ? '' : `, no ${lacking}`}`,
+  });
+}
+
+function formatProgress({ passed, hasEnded }: Progress): string {
   const steps = STEPS.slice(0, passed).join(', ');
   return `${steps === '' ? 'nothing' : steps} passed${hasEnded ? ', and the join has ended' : ''}`;
 }

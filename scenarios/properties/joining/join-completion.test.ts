@@ -23,21 +23,25 @@ const CLUSTER = {
 };
 
 function run(s: typeof CLUSTER, bench: Bench, begin: (completion: JoinCompletion) => void): void {
-  const { world, report, connectivity } = bench;
-  const completion = new JoinCompletion(
-    s.context,
-    partial({ join: TIMEOUTS }),
-    world,
-    report,
-    connectivity,
-    partial({ members: () => s.members }),
-    partial({ isBound: () => s.isBound && world.now > s.now }),
-  );
+  const { world } = bench;
+  const completion = bench.checker(JoinCompletion, { join: TIMEOUTS });
+  completion.members = { commit: null, of: () => s.members, isBound: () => s.isBound && world.now > s.now };
   world.now = s.electedAt;
   Leaders.of(world).onStep(0, undefined, partial({ raft: { ...LEADING, role: { kind: s.role } } }));
   world.now = s.now;
   begin(completion);
   bench.runUntil(9 * SECOND);
+}
+
+/** Lets a step commit the addition or removal of the learner, in a configuration that has these members. */
+function commit(
+  completion: JoinCompletion,
+  change: 'added' | 'removed',
+  members: readonly object[] = [],
+): void {
+  completion.members.commit = { added: [], removed: [], [change]: [LEARNER] };
+  const raft = patched(LEADING, { 'role.kind': 'follower', configuration: { index: 9, members } });
+  completion.onStep(2, undefined, partial({ raft, cluster: 1 }));
 }
 
 const rival = (term: number, cluster = 1): Patch => ({
@@ -57,7 +61,7 @@ const backlog = (entries: number): Patch => ({
 testCases(
   'gives a leader with a quorum a deadline for a new member',
   CLUSTER,
-  (s, bench) => run(s, bench, (completion) => completion.onCommit(1, [LEARNER], [])),
+  (s, bench) => run(s, bench, (completion) => commit(completion, 'added')),
   [
     [
       'at 5000000: join-settles: ctrl4 is a member of cluster 1 without being bound. Expected bound and recorded, or removed, within 4000000 µs',
@@ -87,10 +91,7 @@ testCases(
   'gives a removed learner a deadline to become blank',
   { ...CLUSTER, 'ctrl4.durable': joiningDisk({ cluster: 1, ticket: 4 }), suffrage: 'learner' },
   (s, bench) =>
-    run(s, bench, (completion) => {
-      completion.onConfiguration(1, [{ ...LEARNER, suffrage: s.suffrage }]);
-      completion.onCommit(1, [], [LEARNER]);
-    }),
+    run(s, bench, (completion) => commit(completion, 'removed', [{ ...LEARNER, suffrage: s.suffrage }])),
   [
     [
       'at 5000000: join-settles: ctrl4 is still bound to cluster 1, which has removed it. Expected blank again within 4000000 µs',
@@ -113,10 +114,10 @@ testCases(
   { ...CLUSTER, 'ctrl4.durable': joiningDisk({ reservation: { ticket: 4 } }), released: 4, later: {} },
   (s, bench) =>
     run(s, bench, (completion) => {
-      completion.onDurable(3);
-      completion.onRelease(0, 3, s.released);
+      completion.onDurable(3, undefined, partial(bench.world.durable(3)));
+      completion.onSend(0, 3, partial({ kind: 'join-release', ticket: s.released }));
       bench.world.now += 1;
-      completion.onDurable(3);
+      completion.onDurable(3, undefined, partial(bench.world.durable(3)));
       Object.assign(bench.world.node(3), s.later);
     }),
   [

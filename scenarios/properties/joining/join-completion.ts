@@ -1,19 +1,15 @@
 import { SECOND } from '../../../sim/index.ts';
-import type { Micros, ViolationDetail } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
+import { isMajority } from '../availability/majority.ts';
 import { isLivenessChecked, longestRoundTrip } from '../bounds.ts';
-import type { Member, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-import type { Connectivity } from '../availability/connectivity.ts';
-import { Waits } from '../time/waits.ts';
+import { Checker } from '../checker.ts';
+import type { Member, MemberState, NodeDisk, NodeState, Payload } from '../cluster.ts';
 import type { Wait } from '../time/waits.ts';
 import { joinStateOf } from '../tracking/disk-state.ts';
-import { lastIndexOf } from '../tracking/log-reading.ts';
-import type { JoinAtomicity } from './join-atomicity.ts';
-import { memberKey } from './committed-members.ts';
-import type { CommittedMembers } from './committed-members.ts';
-import { isMajority } from '../availability/majority.ts';
 import { Leaders, currentLeader } from '../tracking/leaders.ts';
+import { lastIndexOf } from '../tracking/log-reading.ts';
+import { CommittedMembers, memberKey } from './committed-members.ts';
 
 /** The number of round trips that the deadlines allow for. */
 const ROUND_TRIPS = 5;
@@ -29,101 +25,61 @@ interface HeldReservation {
 }
 
 /**
- * Checks join-settles: once the nodes concerned can communicate, a join that has begun is either completed or
- * undone within a bound.
+ * Checks join-settles: a join that has begun is completed or undone. A reservation ends when it expires or is released, a new
+ * member is bound and recorded or removed again, and a removed learner becomes blank.
+ *
+ * The expiry is always due. The other deadlines need settings that allow liveness, and count only while the nodes that their
+ * generators name are connected.
  */
-export class JoinCompletion {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly connectivity: Connectivity;
-  private readonly committedMembers: CommittedMembers;
-  private readonly atomicity: JoinAtomicity;
-  /** Whether the settings allow liveness to be checked. The expiry of reservations is checked regardless. */
-  private readonly isChecked: boolean;
-  private readonly reservationTime: Micros;
-  /**
-   * The time, in microseconds, within which a leader must get a new member to start Raft, or else remove it
-   * again.
-   */
-  private readonly bindBound: Micros;
-  /**
-   * The time, in microseconds, within which a removed learner must learn of its removal and become
-   * uninitialized again.
-   */
-  private readonly leaveBound: Micros;
-  /** The time within which a released reservation must be gone if no message is lost. */
-  private readonly releaseBound: Micros;
-  private readonly waits: Waits;
+export class JoinCompletion extends Checker {
+  readonly stepsOf = ['raft'];
+  readonly sendsOf = ['join-release'];
+  private readonly members = this.shared(CommittedMembers);
+  private readonly leaders = this.use(Leaders.of(this.view));
+  private readonly isChecked = isLivenessChecked(this.context);
+  private readonly releaseBound =
+    ROUND_TRIPS * longestRoundTrip(this.context) + 10 * this.context.profile.disk.latency[1] + SECOND;
+  /** The time for two elections and the messages and saves of a change, with a margin. */
+  private readonly changeTime = 2 * this.context.options.electionTimeout + this.releaseBound + SECOND;
+  private readonly bindBound = this.controller.join.bindTimeout + this.changeTime;
+  private readonly leaveBound =
+    2 * this.controller.join.standingInterval + this.context.options.electionTimeout + this.changeTime;
   private readonly held = new Map<number, HeldReservation>();
   /** The keys of the members that any configuration has had as voters. A node's own mark could be wrong. */
   private readonly voters = new Set<string>();
-  private readonly leaders: Leaders;
 
-  constructor(
-    context: ClusterContext,
-    controller: ControllerLayerSettings,
-    view: View,
-    report: Reporter,
-    connectivity: Connectivity,
-    committedMembers: CommittedMembers,
-    atomicity: JoinAtomicity,
-  ) {
-    this.view = view;
-    this.report = report;
-    this.connectivity = connectivity;
-    this.committedMembers = committedMembers;
-    this.atomicity = atomicity;
-    this.leaders = Leaders.of(view);
-    const { bindTimeout, standingInterval, reservationTime } = controller.join;
-    const { electionTimeout } = context.options;
-    const trips = ROUND_TRIPS * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
-    this.isChecked = isLivenessChecked(context);
-    this.reservationTime = reservationTime;
-    this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
-    this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
-    this.releaseBound = trips + SECOND;
-    this.waits = new Waits(view, report, connectivity);
-  }
-
-  /** Starts the deadlines for members whose addition or removal has been committed. */
-  onCommit(cluster: number, added: readonly Member[], removed: readonly Member[]): void {
-    if (!this.isChecked) return;
-    for (const member of added)
-      if (!this.atomicity.isBound(cluster, member.id, member.incarnation))
+  onStep(_node: number, before: NodeState | undefined, after: NodeState): void {
+    const state = asController(after);
+    if (state === undefined || !this.isChecked) return;
+    const { cluster, raft } = state;
+    if (asController(before)?.raft.configuration !== raft.configuration)
+      for (const { id, incarnation, suffrage } of raft.configuration.members)
+        if (suffrage === 'voter') this.voters.add(memberKey(cluster, id, incarnation));
+    if (this.members.commit === null) return;
+    for (const member of this.members.commit.added)
+      if (!this.members.isBound(cluster, member.id, member.incarnation))
         this.waits.start(this.expectBinding(cluster, member));
-    for (const member of removed) this.waits.start(this.expectLeaving(cluster, member));
+    for (const member of this.members.commit.removed) this.waits.start(this.expectLeaving(cluster, member));
   }
 
-  /** Records the voters of a configuration in any node's log. */
-  onConfiguration(cluster: number, members: readonly Member[]): void {
-    for (const { id, incarnation, suffrage } of members)
-      if (suffrage === 'voter') this.voters.add(memberKey(cluster, id, incarnation));
-  }
-
-  /** Records a reservation that has appeared on or disappeared from a node's disk. */
-  onDurable(node: number): void {
-    const reservation = joinStateOf(this.view.durable(node))?.reservation ?? null;
-    const held = this.held.get(node);
-    if (held !== undefined && held.ticket === reservation?.ticket) return;
-    if (held !== undefined) {
-      this.held.delete(node);
-      this.report.exercise('join-settles');
-    }
-    if (reservation === null) return;
-    const { ticket } = reservation;
+  onDurable(node: number, _before: unknown, after: NodeDisk): void {
+    const ticket = joinStateOf(after)?.reservation?.ticket;
+    if (this.held.get(node)?.ticket === ticket) return;
+    if (this.held.delete(node)) this.report.exercise('join-settles');
+    if (ticket === undefined) return;
     this.held.set(node, { ticket, since: this.view.now, sinceLocal: this.view.localClock(node) });
     this.onStart(node);
   }
 
-  /** Starts the wait for the expiry of a node's reservation, which outlasts a restart. */
+  /** A reservation outlasts a restart. */
   onStart(node: number): void {
     const held = this.held.get(node);
     if (held !== undefined) this.waits.start(this.expectExpiry(node, held), node);
   }
 
-  /** Starts the deadline for a reservation that a leader has released after refusing the join. */
-  onRelease(leader: number, node: number, ticket: number): void {
-    if (this.isChecked) this.waits.start(this.expectRelease(leader, node, ticket));
+  onSend(leader: number, node: number, payload: Payload): void {
+    if (payload.kind === 'join-release' && this.isChecked)
+      this.waits.start(this.expectRelease(leader, node, payload.ticket));
   }
 
   private isReserved(node: number, ticket: number): boolean {
@@ -131,11 +87,12 @@ export class JoinCompletion {
   }
 
   private *expectExpiry(node: number, { ticket, since, sinceLocal }: HeldReservation): Wait {
-    const left = sinceLocal + this.reservationTime - this.view.localClock(node);
+    const { reservationTime } = this.controller.join;
+    const left = sinceLocal + reservationTime - this.view.localClock(node);
     yield* this.waits.untilActed(node, Math.max(0, left));
     if (!this.isReserved(node, ticket)) return;
-    this.violate(node, 'keeps a reservation beyond its timeout', {
-      expected: `gone ${this.reservationTime} µs after it was given`,
+    this.blame('join-settles', node, 'keeps a reservation beyond its timeout', {
+      expected: `gone ${reservationTime} µs after it was given`,
       since,
       seen: `ticket ${ticket} still reserved`,
     });
@@ -147,12 +104,9 @@ export class JoinCompletion {
     if (!this.connectivity.heldSince('steady', leader, node, since)) return;
     this.report.exercise('join-settles');
     if (!this.isReserved(node, ticket)) return;
-    this.violate(node, `is still reserved although ${this.view.name(leader)} has refused the join`, {
-      expected: 'released',
-      others: [leader],
-      since,
-      seen: `ticket ${ticket} still reserved`,
-    });
+    const deed = `is still reserved although ${this.name(leader)} has refused the join`;
+    const seen = `ticket ${ticket} still reserved`;
+    this.blame('join-settles', node, deed, { others: [leader], expected: 'released', seen, since });
   }
 
   /** An added member's join must be recorded as complete, or undone, once a leader has had a quorum and no backlog for all of `bindBound`. */
@@ -162,8 +116,8 @@ export class JoinCompletion {
       yield view.now + CHECK_INTERVAL;
       const leader = currentLeader(view, cluster);
       const state = leader < 0 ? undefined : asController(view.state(leader));
-      const bound = this.atomicity.isBound(cluster, node, incarnation);
-      const member = this.committedMembers.members(cluster).find((each) => each.id === node);
+      const bound = this.members.isBound(cluster, node, incarnation);
+      const member = this.members.of(cluster).find((each) => each.id === node);
       const recorded = state?.raft.replica.machine.bound[node]?.incarnation === incarnation;
       // A voter needs no record: it could not have caught up without being bound.
       if (member?.incarnation !== incarnation || (bound && (recorded || member.suffrage === 'voter')))
@@ -175,7 +129,7 @@ export class JoinCompletion {
       // leader can reach it.
       if (bound && !this.connectivity.heldSince('works', leader, node, from)) continue;
       const what = `is a member of cluster ${cluster} without being ${bound ? 'recorded' : 'bound'}`;
-      return this.violate(node, what, {
+      return this.blame('join-settles', node, what, {
         expected: `bound and recorded, or removed, within ${this.bindBound} µs`,
         seen: `member ${incarnation}, ${bound ? 'bound' : 'not bound'}`,
         others: [leader],
@@ -194,9 +148,9 @@ export class JoinCompletion {
       if (slice.voted && this.voters.has(memberKey(cluster, node, ticket))) return;
       const [leader, from] = [currentLeader(view, cluster), view.now - this.leaveBound];
       if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
-      const members = this.committedMembers.members(cluster);
+      const members = this.members.of(cluster);
       if (!members.every(({ id }) => this.connectivity.heldSince('works', id, node, from))) continue;
-      return this.violate(node, `is still bound to cluster ${cluster}, which has removed it`, {
+      return this.blame('join-settles', node, `is still bound to cluster ${cluster}, which has removed it`, {
         expected: `blank again within ${this.leaveBound} µs, because it has never voted`,
         seen: `bound by ticket ${ticket}`,
         others: [leader],
@@ -205,23 +159,11 @@ export class JoinCompletion {
     }
   }
 
-  /**
-   * Returns whether the leader has led and has been connected to a majority of voters since the true time
-   * `from`.
-   */
+  /** Returns whether the leader has led, and has been connected to a majority of voters, since the true time `from`. */
   private hasHadQuorum(cluster: number, leader: number, from: Micros): boolean {
     if ((this.leaders.leadership(leader)?.since ?? Infinity) > from) return false;
     const works = (node: number): boolean => this.connectivity.heldSince('works', leader, node, from);
-    return isMajority(this.view, this.committedMembers.members(cluster), works);
-  }
-
-  private violate(
-    node: number,
-    what: string,
-    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since' | 'others'>,
-  ): void {
-    const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate('join-settles', { node, message, ...detail });
+    return isMajority(this.view, this.members.of(cluster), works);
   }
 }
 

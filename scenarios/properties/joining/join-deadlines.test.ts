@@ -3,8 +3,8 @@ import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import type { Bench } from '../testing/checker-cases.ts';
 import { JoinDeadlines } from './join-deadlines.ts';
 
-const deadlinesOf = ({ world, report, connectivity }: Bench) =>
-  new JoinDeadlines(world, report, connectivity, { timeout: 2 * SECOND, stepTimeout: SECOND });
+const deadlinesOf = (bench: Bench) =>
+  bench.checker(JoinDeadlines, { join: { timeout: 2 * SECOND, stepTimeout: SECOND } });
 
 testCases(
   'requires a timely response that explains a refusal',
@@ -17,10 +17,14 @@ testCases(
   },
   (s, bench) => {
     const deadlines = deadlinesOf(bench);
-    deadlines.onRequest(s.node, 7, 3);
+    deadlines.onRequest(s.node, 7, partial({ kind: 'join', node: 3 }));
     bench.connectivity.time.onStop(s.stopped);
-    deadlines.onJoinEnd(0, partial({ join: 1, node: 3, outcome: s.logged }));
-    deadlines.onResponse(0, s.id, partial({ outcome: { kind: 'refused', refusal: s.refusal } }));
+    deadlines.onNote(0, partial({ kind: 'join-ended', join: 1, node: 3, outcome: s.logged }));
+    deadlines.onRespond(
+      0,
+      s.id,
+      partial({ kind: 'joined', outcome: { kind: 'refused', refusal: s.refusal } }),
+    );
     bench.runUntil(9 * SECOND);
   },
   [
@@ -34,13 +38,18 @@ testCases(
 
 testCases(
   'gives each step before the binding a deadline, which a retry keeps',
-  { audit: { join: 7, layer: 'network', outcome: 'passed' }, retries: [] as number[], ended: 6 },
+  {
+    audit: { kind: 'join-audit', join: 7, layer: 'network', outcome: 'passed' },
+    retries: [] as number[],
+    ended: 6,
+  },
   (s, bench) => {
     const deadlines = deadlinesOf(bench);
-    deadlines.onAudit(0, partial(s.audit));
+    deadlines.onNote(0, partial(s.audit));
     bench.world.now = SECOND;
-    for (const join of s.retries) deadlines.onCheckSent(0, partial({ join, layer: 'network' }));
-    deadlines.onJoinEnd(0, partial({ join: s.ended }));
+    for (const join of s.retries)
+      deadlines.onSend(0, 3, partial({ kind: 'join-check', join, layer: 'network' }));
+    deadlines.onNote(0, partial({ kind: 'join-ended', join: s.ended }));
     bench.runUntil(9 * SECOND);
   },
   [

@@ -1,141 +1,86 @@
-import type {
-  MembershipMessage,
-  MembershipNote,
-  MembershipResponse,
-} from '../../../core/controller/index.ts';
-import type { Micros, ViolationDetail } from '../../../sim/index.ts';
-import type { Reporter, View } from '../cluster.ts';
-import type { Connectivity } from '../availability/connectivity.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import { Checker } from '../checker.ts';
+import type { NodeState, Note, Payload, Request, Response } from '../cluster.ts';
 import { Waits } from '../time/waits.ts';
 import type { Wait } from '../time/waits.ts';
+import { checkExplanation } from './join-checks.ts';
 import { STEPS } from './join-progress.ts';
-import type { JoinAudit, JoinStep } from './join-progress.ts';
-
-type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 
 /**
- * Checks join-bounded: join requests and the steps of a join keep their timeouts. Also checks the part of
- * join-refusals-explained that requires a log line for every refusal.
+ * Checks join-bounded: a request to join gets its response, and each step before the binding ends, within its timeout. A node
+ * that goes down is exempt, and a change of its role or term ends its step. Also checks, for join-refusals-explained, that
+ * some node has logged each refusal before the response.
  */
-export class JoinDeadlines {
-  private readonly view: View;
-  private readonly report: Reporter;
-  /** The waits for responses, by request, and for the ends of steps, by leader. */
-  private readonly responses: Waits;
-  private readonly steps: Waits;
-  private readonly timeout: Micros;
-  private readonly stepTimeout: Micros;
+export class JoinDeadlines extends Checker {
+  readonly stepsOf = ['raft'];
+  readonly sendsOf = ['join-check'];
+  /** The waits for the ends of steps, by leader. Those in `waits` are for responses, by request. */
+  private readonly steps = new Waits(this.view, this.report, this.connectivity);
   /** By id: the join requests that have no response yet, with the true time of their arrival. */
-  private readonly requests = new Map<number, { readonly target: number; readonly requestedAt: Micros }>();
+  private readonly requests = new Map<number, { readonly node: number; readonly at: Micros }>();
   /** By leader: the number of the join whose step has begun last. */
   private readonly joins: number[] = [];
   /** By `node/outcome`: the true time at which a join of that node was last logged with that outcome. */
   private readonly loggedAt = new Map<string, Micros>();
 
-  constructor(
-    view: View,
-    report: Reporter,
-    connectivity: Connectivity,
-    { timeout, stepTimeout }: { readonly timeout: Micros; readonly stepTimeout: Micros },
-  ) {
-    this.view = view;
-    this.report = report;
-    this.responses = new Waits(view, report, connectivity);
-    this.steps = new Waits(view, report, connectivity);
-    this.timeout = timeout;
-    this.stepTimeout = stepTimeout;
-  }
-
-  /** Starts the deadline of a join request that a node has received. */
-  onRequest(node: number, id: number, target: number): void {
-    this.requests.set(id, { target, requestedAt: this.view.now });
+  onRequest(node: number, id: number, body: Request): void {
+    if (body.kind !== 'join') return;
+    this.requests.set(id, { node: body.node, at: this.view.now });
     // The controller of the foreign cluster only responds to checks.
-    if (this.view.isMember(node)) this.responses.start(this.expectResponse(node, id, target), id);
+    if (this.view.isMember(node)) this.waits.start(this.expectResponse(node, id, body.node), id);
   }
 
-  /** Ends the deadline of a join request, and checks that a refusal was logged and explained. */
-  onResponse(node: number, id: number, { outcome }: Extract<MembershipResponse, { kind: 'joined' }>): void {
-    const request = this.requests.get(id);
-    if (request === undefined) return;
+  onRespond(responder: number, id: number, body: Response): void {
+    const request = body.kind === 'joined' ? this.requests.get(id) : undefined;
+    if (body.kind !== 'joined' || request === undefined) return;
     this.requests.delete(id);
-    this.responses.cancel(id);
+    this.waits.cancel(id);
     this.report.exercise('join-bounded');
-    if (outcome.kind !== 'refused') return;
-    const { code, found, remedy } = outcome.refusal;
-    this.report.exercise('join-refusals-explained');
-    const loggedAt = this.loggedAt.get(`${request.target}/${code}`) ?? -1;
-    if (loggedAt >= request.requestedAt && found !== '' && remedy.endsWith('.')) return;
-    this.report.violate('join-refusals-explained', {
-      node,
-      others: [request.target],
-      message: `${this.view.name(node)} refuses the join of ${this.view.name(request.target)} with ${code}, and no node has logged the reason.`,
-      expected: 'a log line for the refusal, and a response that states the finding and the hint',
-      seen: `finding '${found}', hint '${remedy}'${loggedAt < request.requestedAt ? ', no log line' : ''}`,
-    });
+    if (body.outcome.kind !== 'refused') return;
+    const [{ node, at }, { refusal }] = [request, body.outcome];
+    const isLogged = (this.loggedAt.get(`${node}/${refusal.code}`) ?? -1) >= at;
+    const deed = `refuses the join of ${this.name(node)} with ${refusal.code}, and no node has logged the reason`;
+    checkExplanation(this, responder, deed, { ...refusal, node }, isLogged ? null : 'log line');
   }
 
-  /** Records that a node has logged the outcome of a join. */
-  onJoinEnd(logger: number, { join, node, outcome }: JoinEndNote): void {
-    this.loggedAt.set(`${node}/${outcome}`, this.view.now);
-    if (this.joins[logger] === join) this.clearStep(logger);
+  /** The first check of a join starts its first step. A retry keeps the deadline. */
+  onSend(leader: number, _to: number, payload: Payload): void {
+    if (payload.kind === 'join-check' && !(this.steps.has(leader) && this.joins[leader] === payload.join))
+      this.steps.start(this.expectStepEnd(leader, payload.join, payload.layer), leader);
   }
 
-  /**
-   * Starts the deadline of the first step when a leader sends a check for a new join. A retry keeps the
-   * deadline.
-   */
-  onCheckSent(node: number, { join, layer }: Extract<MembershipMessage, { kind: 'join-check' }>): void {
-    if (!this.steps.has(node) || this.joins[node] !== join) this.startStep(node, join, layer);
+  onNote(leader: number, note: Note): void {
+    if (note.kind === 'join-ended') {
+      this.loggedAt.set(`${note.node}/${note.outcome}`, this.view.now);
+      if (this.joins[leader] === note.join) this.steps.cancel(leader);
+    } else if (note.kind === 'join-audit') {
+      if (this.steps.cancel(leader)) this.report.exercise('join-bounded');
+      const next = STEPS[STEPS.indexOf(note.layer) + 1];
+      if (note.outcome === 'passed' && next !== undefined && next !== 'binding')
+        this.steps.start(this.expectStepEnd(leader, note.join, next), leader);
+    }
   }
 
-  /**
-   * Starts the deadline of the next step, or clears the deadline, when a leader logs the result of a step.
-   */
-  onAudit(node: number, { join, layer, outcome }: JoinAudit): void {
-    if (this.steps.has(node)) this.report.exercise('join-bounded');
-    const next = STEPS[STEPS.indexOf(layer) + 1];
-    if (outcome !== 'passed' || next === undefined || next === 'binding') this.clearStep(node);
-    else this.startStep(node, join, next);
-  }
-
-  /** Discards the step deadline of a node whose join has ended or that no longer leads. */
-  clearStep(node: number): void {
-    this.steps.cancel(node);
-  }
-
-  private startStep(node: number, join: number, step: JoinStep): void {
-    this.joins[node] = join;
-    this.steps.start(this.expectStepEnd(node, step), node);
+  onStep(node: number, before: NodeState | undefined, after: NodeState): void {
+    if (!this.steps.has(node)) return;
+    const [was, is] = [asMember(before), asMember(after)];
+    if (was?.role.kind !== is?.role.kind || was?.durable.term !== is?.durable.term) this.steps.cancel(node);
   }
 
   private *expectResponse(node: number, request: number, target: number): Wait {
-    const since = this.view.now;
-    yield* this.responses.untilActed(node, this.timeout);
-    this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
-      expected: `a response within ${this.timeout} µs`,
-      seen: 'none',
-      since,
-      request,
-    });
+    const [since, { timeout }] = [this.view.now, this.controller.join];
+    yield* this.waits.untilActed(node, timeout);
+    const deed = `has not responded to the request to join ${this.name(target)}`;
+    const expected = `a response within ${timeout} µs`;
+    this.blame('join-bounded', node, deed, { others: [target], expected, seen: 'none', since, request });
   }
 
-  private *expectStepEnd(node: number, step: JoinStep): Wait {
-    const since = this.view.now;
-    yield* this.steps.untilActed(node, this.stepTimeout);
-    this.violate(node, node, `is still in the ${step} step of a join`, {
-      expected: `at most ${this.stepTimeout} µs`,
-      seen: 'the step has not ended',
-      since,
-    });
-  }
-
-  private violate(
-    node: number,
-    target: number,
-    what: string,
-    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since' | 'request'>,
-  ): void {
-    const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate('join-bounded', { node, others: [target], message, ...detail });
+  private *expectStepEnd(node: number, join: number, step: string): Wait {
+    const [since, { stepTimeout }] = [this.view.now, this.controller.join];
+    this.joins[node] = join;
+    yield* this.steps.untilActed(node, stepTimeout);
+    const detail = { expected: `at most ${stepTimeout} µs`, seen: 'the step has not ended', since };
+    this.blame('join-bounded', node, `is still in the ${step} step of a join`, detail);
   }
 }

@@ -1,8 +1,7 @@
 import { patched } from '../../testing/patch.ts';
 import { voters } from '../testing/builders.ts';
 import { LEADING, SILENT, imageOf, partial, testCases } from '../testing/checker-cases.ts';
-import { CommittedMembers } from './committed-members.ts';
-import { JoinAtomicity, Reservations } from './join-atomicity.ts';
+import { JoinAtomicity } from './join-atomicity.ts';
 import { BLANK_DISK, joiningDisk } from './testing/disks.ts';
 
 const RESERVATION = { cluster: 1, ticket: 4, join: 7, expiresAt: 10 };
@@ -13,17 +12,13 @@ const unbound = { before: { cluster: 1, ticket: 4 }, after: {}, sizes: [4, 3] };
 testCases(
   'judges each change of a reservation or binding',
   { now: 9, before: { reservation: RESERVATION }, after: { reservation: RESERVATION }, sizes: [4], vote: -1 },
-  (s, { world, report }) => {
-    const members = new CommittedMembers();
+  (s, bench) => {
+    const atomicity = bench.checker(JoinAtomicity);
     for (const [index, size] of s.sizes.entries())
-      members.recordState(1, patched(LEADING, { configuration: { index, members: voters(size) } }));
-    const atomicity = new JoinAtomicity(world, report, members);
+      atomicity.members.recordState(1, patched(LEADING, { configuration: { index, members: voters(size) } }));
     atomicity.onDurable(3, undefined, joiningDisk({ reservation: RESERVATION }));
     const before = patched(joiningDisk(s.before), { 'raft.vote': s.vote });
-    for (const checker of [atomicity, new Reservations(world, atomicity)]) {
-      checker.onDurable(3, before, imageOf(3));
-      checker.onDurable(3, before, joiningDisk(s.after));
-    }
+    for (const after of [imageOf(3), joiningDisk(s.after)]) atomicity.onDurable(3, before, after);
   },
   [
     [
@@ -60,8 +55,7 @@ testCases(
     'ctrl4.durable': joiningDisk({ reservation: RESERVATION }),
     sent: { kind: 'join-reserved', cluster: 1, ticket: 4 },
   },
-  (s, { world, report }) =>
-    new JoinAtomicity(world, report, new CommittedMembers()).onConfirmation(3, partial(s.sent)),
+  (s, bench) => bench.checker(JoinAtomicity).onSend(3, 0, partial(s.sent)),
   [
     [SILENT, {}, { 'sent.kind': 'join-bound', 'ctrl4.durable': BLANK_DISK }],
     ['its reservation before', { 'sent.cluster': 2 }, { 'sent.ticket': 5 }],
@@ -72,10 +66,12 @@ testCases(
 testCases(
   'lets a disk vote in one cluster, under any of its tickets',
   { cluster: 2, incarnation: 4 + 2 ** 40 },
-  (s, { world, report }) => {
-    const atomicity = new JoinAtomicity(world, report, new CommittedMembers());
-    atomicity.onMemberCommitted(1, { id: 3, incarnation: 4, suffrage: 'voter' }, true);
-    atomicity.onMemberCommitted(s.cluster, { id: 3, incarnation: s.incarnation, suffrage: 'voter' }, true);
+  (s, bench) => {
+    const atomicity = bench.checker(JoinAtomicity);
+    for (const { cluster, incarnation } of [{ cluster: 1, incarnation: 4 }, s]) {
+      const raft = patched(LEADING, { 'configuration.members': [{ id: 3, incarnation, suffrage: 'voter' }] });
+      atomicity.onStep(3, undefined, partial({ raft, cluster }));
+    }
   },
   [
     ['votes in two clusters', {}],

@@ -1,22 +1,26 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Patch } from '../../testing/patch.ts';
-import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import type { Bench } from '../testing/checker-cases.ts';
 import { BalancerRouting } from './balancer-routing.ts';
+import { patched } from '../../testing/patch.ts';
+import { leaseEndOf } from './expected-response.ts';
 
 const SETTINGS = { inter: SECOND, fall: 1, rise: 1, mode: 'http' } as const;
 const ROUTE = {
   now: SECOND,
-  settings: SETTINGS,
+  'context.balancer': SETTINGS,
+  'context.options.clockDriftPpm': 0,
+  'context.profile.clocks.driftPpm': 0,
   links: [{}, {}],
   heldUntil: [0, 0],
-  driftPpm: 0,
   health: 0,
   leaseEnd: 9 * SECOND,
 };
 
 /** Returns the checker of a balancer whose only server, ctrl1, has just got a lease. */
-function routingOf(s: typeof ROUTE, { world, report, connectivity }: Bench): BalancerRouting {
+function routingOf(s: typeof ROUTE, bench: Bench): BalancerRouting {
+  const [{ world }, routing] = [bench, bench.checker(BalancerRouting)];
   for (const [at, [from, to]] of (
     [
       [4, 0],
@@ -27,12 +31,14 @@ function routingOf(s: typeof ROUTE, { world, report, connectivity }: Bench): Bal
     world.holdUp(from, to, s.heldUntil[at] ?? 0);
   }
   world.node(4).state = partial({
-    fixed: { servers: [0], settings: s.settings },
+    fixed: { servers: [0], settings: routing.context.balancer },
     backends: [{ health: s.health }],
+    connections: [],
   });
-  const routing = new BalancerRouting(world, report, connectivity, 4, s.settings, s.driftPpm);
-  routing.onLease(0, s.leaseEnd);
-  routing.refresh();
+  const quorumSentAt =
+    s.leaseEnd - leaseEndOf(patched(LEADING, { 'role.quorumSentAt': 0 }), routing.context.options);
+  world.node(0).state = patched(LEADING, { 'role.quorumSentAt': quorumSentAt });
+  routing.onConditions();
   return routing;
 }
 
@@ -51,11 +57,11 @@ testCases(
   (s, bench) => {
     const routing = routingOf(s, bench);
     bench.world.now += 1;
-    routing.onLease(0, s.leaseEnd);
-    if (s.heldUntil.every((until) => until <= s.now)) routing.refresh();
-    routing.onMarkedDown(0);
+    routing.onStep(0, LEADING, bench.world.state(0));
+    if (s.heldUntil.every((until) => until <= s.now)) routing.onConditions();
+    routing.onStep(4, undefined, bench.world.state(4));
     bench.runUntil(3_600_002);
-    routing.onMarkedDown(0);
+    routing.onStep(4, undefined, bench.world.state(4));
     bench.runUntil(8 * SECOND);
   },
   [
@@ -65,7 +71,7 @@ testCases(
       { heldUntil: [SECOND, SECOND] },
       ...eitherWay({ latency: [0, 50_000] }),
     ],
-    ['up within 3900002 µs', { driftPpm: 250_000 }],
+    ['up within 3900002 µs', { 'context.profile.clocks.driftPpm': 250_000 }],
     [
       SILENT,
       ...UNREACHABLE,
@@ -73,7 +79,7 @@ testCases(
       ...eitherWay({ latency: [0, 50_001] }),
       { 'heldUntil.0': SECOND + 1 },
       { 'heldUntil.1': SECOND + 1 },
-      { 'settings.inter': 20_000 },
+      { 'context.balancer.inter': 20_000 },
       { health: 1 },
       { leaseEnd: 3_600_002 },
     ],
@@ -87,9 +93,9 @@ testCases(
   (s, bench) => {
     const routing = routingOf(s, bench);
     bench.world.now = s.at;
-    routing.refresh();
-    routing.onSuccessResponse(0, s.successSentAt);
-    routing.checkForwarded(0);
+    routing.onConditions();
+    routing.onDeliver(0, 4, partial({ kind: 'http-response', status: 200 }), s.successSentAt);
+    routing.onSend(4, 0, partial({ kind: 'read' }));
   },
   [
     ['1600002 µs ago; seen a request to a node that has been unable to for 1600003 µs', {}],

@@ -9,28 +9,29 @@ testCases(
   "measures a failover from the old leader's last chance to commit",
   {
     now: 10_000,
-    heartbeat: 50_000,
+    'context.options.heartbeatInterval': 50_000,
     old: committing,
     next: patched(committing, { 'durable.term': 3 }),
     successor: 1,
     stopped: 2,
     balancer: 4,
   },
-  (s, { world, report }) => {
-    const timer = new FailoverTimer(world, report, s.balancer, s.heartbeat);
-    timer.onStep(0, committing);
+  (s, bench) => {
+    const [{ world }, timer] = [bench, bench.checker(FailoverTimer)];
+    timer.balancer = s.balancer;
+    timer.onStep(0, undefined, committing);
     world.now = 60_000;
-    timer.onStep(0, s.old);
+    timer.onStep(0, undefined, s.old);
     world.now = 100_000;
-    if (s.old.role.kind !== 'leader') timer.onLeaderEnd(0);
-    timer.onStep(s.successor, s.next);
-    timer.onLeaderEnd(s.stopped);
+    if (s.old.role.kind !== 'leader') timer.onStop(0);
+    timer.onStep(s.successor, undefined, s.next);
+    timer.onStop(s.stopped);
     for (const health of [0, 1, 2]) {
       world.node(4).state = partial({
         fixed: { servers: [s.successor], settings: { rise: 1 } },
         backends: [{ health }],
       });
-      timer.checkBalancer();
+      timer.onStep(4, undefined, world.state(4));
       world.now += 100_000;
     }
   },
@@ -39,7 +40,7 @@ testCases(
       ['failoverMs = 90;', 'loadBalancerFailoverMs = 190;', 'balancerSwitchMs = 190;'],
       {},
       { successor: 0 },
-      { 'old.role.kind': 'follower', heartbeat: 49_999 },
+      { 'old.role.kind': 'follower', 'context.options.heartbeatInterval': 49_999 },
     ],
     [
       ['failoverMs = 40;', 'loadBalancerFailoverMs = 140;', 'balancerSwitchMs = 140;'],
@@ -57,11 +58,12 @@ testCases(
   { now: 10_000, stopped: 0, balancer: -1 },
   (s, { world, report }) => {
     const measureOpen = (name: string, soFar: number): void => report.measure(`open ${name}`, soFar);
-    const timer = new FailoverTimer(world, { ...report, measureOpen }, s.balancer, 50_000);
-    timer.onStep(0, committing);
-    timer.onLeaderEnd(s.stopped);
+    const timer = new FailoverTimer(s.context, world, { ...report, measureOpen });
+    timer.balancer = s.balancer;
+    timer.onStep(0, undefined, committing);
+    timer.onStop(s.stopped);
     world.now = 100_000;
-    timer.end();
+    timer.onEnd();
   },
   [
     ['open failoverMs = 90;', {}],

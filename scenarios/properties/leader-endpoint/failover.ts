@@ -1,7 +1,11 @@
-import { asBalancer } from '../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
+import { asBalancer, asController, asMember } from '../../nodes/raft-cluster/types.ts';
+import { Checker } from '../checker.ts';
+import type { NodeState } from '../cluster.ts';
+import { balancerNode } from '../tracking/balancer-of.ts';
 import { isServerUp } from './balancer-routing.ts';
+
+const BALANCER_MEASURES = ['loadBalancerFailoverMs', 'balancerSwitchMs'];
 
 /**
  * Measures failovers: from the last moment at which the old leader could commit until the next leader's first
@@ -11,13 +15,9 @@ import { isServerUp } from './balancer-routing.ts';
  * The old leader could last commit at its last quorum contact. If it stopped or stepped down within a
  * heartbeat interval after that, it could commit until that moment.
  */
-export class FailoverTimer {
-  private readonly view: View;
-  private readonly report: Reporter;
-  /** The balancer's node, or -1 if there is none. */
-  private readonly balancer: number;
-  /** The heartbeat interval: the time after a quorum contact in which the next one is not overdue. */
-  private readonly heartbeat: Micros;
+export class FailoverTimer extends Checker {
+  readonly stepsOf = ['raft', 'contact'];
+  private readonly balancer = balancerNode(this.view);
   /** The cluster that has had the first leader, or -1 before that. The leaders of others are not its successors. */
   private cluster = -1;
   /** The last leader that has committed in its term, or -1 before the first. */
@@ -27,97 +27,74 @@ export class FailoverTimer {
   /** The last true time at which that leader is known to have been able to commit. */
   private ableAt: Micros = 0;
   private isLeading = false;
-  /**
-   * The true time since which the balancer has had no committing leader marked up, or -1 while it has one.
-   */
-  private unroutedSince: Micros = -1;
-  /** Likewise, until that leader is the only server that is marked up. */
-  private unswitchedSince: Micros = -1;
+  /** By measure of the balancer that is running: the true time at which its failover began. */
+  private readonly open = new Map<string, Micros>();
 
-  constructor(view: View, report: Reporter, balancer: number, heartbeat: Micros) {
-    this.view = view;
-    this.report = report;
-    this.balancer = balancer;
-    this.heartbeat = heartbeat;
-  }
-
-  /** Tracks the current leader and its quorum contact after a member's step. */
-  onStep(node: number, { role, durable: { term }, commit }: MemberState, cluster = 0): void {
-    if (role.kind !== 'leader') {
-      if (node === this.leader) this.onLeaderEnd(node);
-      return;
-    }
+  onStep(node: number, _before: unknown, after: NodeState): void {
+    const state = asMember(after);
+    if (state === undefined) return node === this.balancer ? this.checkBalancer() : undefined;
+    const { role, durable, commit } = state;
+    if (role.kind !== 'leader') return this.onStop(node);
+    const cluster = asController(after)?.cluster ?? 0;
     if (this.cluster < 0) this.cluster = cluster;
     if (cluster !== this.cluster) return;
-    if (node !== this.leader || term !== this.term) {
-      if (term <= this.term || commit < role.firstIndex) return;
-      this.onFirstCommit(node, term);
+    if (node !== this.leader || durable.term !== this.term) {
+      if (durable.term <= this.term || commit < role.firstIndex) return;
+      this.onFirstCommit(node, durable.term);
     }
     if (role.quorumSentAt <= this.quorumSentAt) return;
     this.quorumSentAt = role.quorumSentAt;
     this.ableAt = this.view.now;
   }
 
-  /** Records that a node has stopped or no longer leads. */
-  onLeaderEnd(node: number): void {
+  /** The node has stopped, or no longer leads. */
+  onStop(node: number): void {
     if (node !== this.leader || !this.isLeading) return;
     this.isLeading = false;
-    const { now } = this.view;
-    if (now - this.ableAt <= this.heartbeat) this.ableAt = now;
-  }
-
-  /** Measures the balancer's failover times if it has now marked the new leader up, or the others down. */
-  checkBalancer(): void {
-    if (this.unswitchedSince < 0 || this.balancer < 0 || !this.isLeading) return;
-    const state = asBalancer(this.view.state(this.balancer));
-    if (state === undefined || !isServerUp(state, this.leader)) return;
-    this.endFailover();
-    const { servers, settings } = state.fixed;
-    if (settings.check === 'tcp') this.unswitchedSince = -1;
-    else if (servers.every((server) => server === this.leader || !isServerUp(state, server)))
-      this.endSwitch();
+    if (this.view.now - this.ableAt <= this.context.options.heartbeatInterval) this.ableAt = this.view.now;
   }
 
   /** Records the failovers that the end of the run cuts short, with their times so far. */
-  end(): void {
+  onEnd(): void {
     const hasNoLeader = this.leader >= 0 && (!this.isLeading || this.view.isPaused(this.leader));
-    const measureOpen = (name: string, since: Micros): void => {
-      const from = since < 0 && hasNoLeader ? this.ableAt : since;
-      if (from >= 0) this.report.measureOpen?.(name, Math.round((this.view.now - from) / 1000));
-    };
-    measureOpen('failoverMs', -1);
-    if (this.balancer < 0) return;
-    measureOpen('loadBalancerFailoverMs', this.unroutedSince);
-    measureOpen('balancerSwitchMs', this.unswitchedSince);
+    for (const name of ['failoverMs', ...(this.balancer < 0 ? [] : BALANCER_MEASURES)]) {
+      const since = this.open.get(name) ?? (hasNoLeader ? this.ableAt : undefined);
+      if (since !== undefined) this.report.measureOpen?.(name, this.millisSince(since));
+    }
   }
 
-  private endFailover(): void {
-    this.measureSince('loadBalancerFailoverMs', this.unroutedSince);
-    this.unroutedSince = -1;
-  }
-
-  private endSwitch(): void {
-    this.measureSince('balancerSwitchMs', this.unswitchedSince);
-    this.unswitchedSince = -1;
-  }
-
-  private measureSince(name: string, since: Micros): void {
-    if (since >= 0) this.report.measure(name, Math.round((this.view.now - since) / 1000));
-  }
-
-  /** Measures the failover time when a new leader first commits in its term. */
   private onFirstCommit(node: number, term: number): void {
-    const { now } = this.view;
     if (this.leader >= 0) {
-      this.report.measure('failoverMs', Math.round((now - this.ableAt) / 1000));
-      if (this.unroutedSince < 0) this.unroutedSince = this.ableAt;
-      if (this.unswitchedSince < 0) this.unswitchedSince = this.ableAt;
+      this.report.measure('failoverMs', this.millisSince(this.ableAt));
+      for (const name of BALANCER_MEASURES) this.open.getOrInsert(name, this.ableAt);
     }
     this.leader = node;
     this.term = term;
     this.isLeading = true;
     this.quorumSentAt = -1;
-    this.ableAt = now;
-    this.checkBalancer();
+    this.ableAt = this.view.now;
+    if (this.balancer >= 0) this.checkBalancer();
+  }
+
+  /** Ends the balancer's failovers if it has now marked the new leader up, or the others down. */
+  private checkBalancer(): void {
+    const state = asBalancer(this.view.state(this.balancer));
+    if (this.open.size === 0 || !this.isLeading || state === undefined || !isServerUp(state, this.leader))
+      return;
+    this.end('loadBalancerFailoverMs');
+    const { servers, settings } = state.fixed;
+    if (settings.check === 'tcp') this.open.clear();
+    else if (servers.every((server) => server === this.leader || !isServerUp(state, server)))
+      this.end('balancerSwitchMs');
+  }
+
+  private end(name: string): void {
+    const since = this.open.get(name);
+    if (since !== undefined) this.report.measure(name, this.millisSince(since));
+    this.open.delete(name);
+  }
+
+  private millisSince(time: Micros): number {
+    return Math.round((this.view.now - time) / 1000);
   }
 }

@@ -1,4 +1,3 @@
-import { expect } from 'vitest';
 import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import { HealthCheckCounter } from './health-check-counter.ts';
 
@@ -6,26 +5,23 @@ import { HealthCheckCounter } from './health-check-counter.ts';
 testCases(
   'counts the checks in a row',
   {
-    settings: { inter: 10, rise: 2, fall: 2, mode: 'http' } as const,
+    'context.balancer': { inter: 10, rise: 2, fall: 2, mode: 'http' } as const,
     checks: 'p1 f1 p1 t1 f0 p0 f0 p0 p1 f1',
     takes: 11,
   },
-  (s, { world, report }) => {
-    const counter = new HealthCheckCounter(world, report, 4, s.settings);
+  (s, bench) => {
+    const counter = bench.checker(HealthCheckCounter);
+    const fixed = { servers: [0], settings: s.context.balancer };
     const step = (mark: string, check: number) =>
-      counter.onStep(
-        partial({
-          fixed: { servers: [0], settings: s.settings },
-          backends: [{ health: 2 * Number(mark), check }],
-        }),
-      );
+      counter.onStep(4, undefined, partial({ fixed, backends: [{ health: 2 * Number(mark), check }] }));
     let before = '1';
     for (const [result, mark = ''] of s.checks.split(' ')) {
-      counter.onCheckSent(0, partial({ tag: 7 }));
-      expect(step(before, 7)).toEqual([]);
-      world.now += s.takes;
-      counter.onResponse(0, result === 't' ? 6 : 7, result !== 'f');
-      expect(step(mark, 0)).toEqual(mark < before ? [0] : []);
+      counter.onSend(4, 0, partial({ kind: 'connect', tag: 7 }));
+      step(before, 7);
+      bench.world.now += s.takes;
+      const [tag, status] = [result === 't' ? 6 : 7, result === 'f' ? 429 : 200];
+      counter.onDeliver(0, 4, partial({ kind: 'http-response', tag, status }));
+      step(mark, 0);
       before = mark;
     }
   },

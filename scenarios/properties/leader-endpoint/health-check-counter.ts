@@ -1,131 +1,112 @@
-import type { BalancerSettings } from '../../nodes/balancer/balancer-settings.ts';
-import type { BalancerState } from '../../nodes/balancer/balancer-state.ts';
+import { missing } from '../../../sim/primitives/values/missing.ts';
 import { longestCheck } from '../../nodes/balancer/check-times.ts';
-import type { ConnectRequest } from '../../../core/controller/index.ts';
-import type { Reporter, View } from '../cluster.ts';
+import { handshakeAfter, handshakeIn } from '../../nodes/balancer/handshakes.ts';
+import { asBalancer } from '../../nodes/raft-cluster/types.ts';
+import { Checker } from '../checker.ts';
+import type { NodeState, Payload } from '../cluster.ts';
+import { balancerNode } from '../tracking/balancer-of.ts';
 import { isServerUp } from './balancer-routing.ts';
 
 /** The monitor's record of the health checks of one server. */
-interface ServerRecord {
-  /** The number (tag) that identifies the pending health check, or 0 if there is none. */
-  open: number;
-  /** The balancer's local time at which the pending check was sent. */
-  sentAt: number;
-  /** The number of consecutive passed checks. `failed` is the number of consecutive failed ones. */
-  passed: number;
-  failed: number;
-  up: boolean;
+class ServerRecord {
+  /** The tag of the pending check, or 0 if there is none, and the balancer's local time at which it was sent. */
+  open = 0;
+  sentAt = 0;
+  /** The numbers of consecutive passed and failed checks. */
+  passed = 0;
+  failed = 0;
+  up = true;
   /** Whether no check has completed yet, in which case a single failure marks the server down. */
-  isUnchecked: boolean;
+  isUnchecked = true;
+
+  /** Ends the pending check, if there is one. */
+  close(hasPassed: boolean): void {
+    if (this.open === 0) return;
+    this.open = 0;
+    this.passed = hasPassed ? this.passed + 1 : 0;
+    this.failed = hasPassed ? 0 : this.failed + 1;
+  }
 }
 
 /**
- * Checks balancer-counts: it counts every health check and response itself, and compares the result with the
- * balancer's up and down marks.
+ * Checks balancer-counts: it counts every health check and response itself, and compares the result with the balancer's marks
+ * after each of its steps, even one that leaves its state unchanged. A restart of the balancer begins a new count.
  */
-export class HealthCheckCounter {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly balancer: number;
-  private readonly settings: BalancerSettings;
-  private readonly records: ServerRecord[] = [];
+export class HealthCheckCounter extends Checker {
+  private readonly settings = this.context.balancer ?? missing('balancer');
+  readonly sendsOf = ['connect'];
+  readonly deliversOf = [this.settings.check === 'tcp' ? 'connected' : 'http-response', 'connection-refused'];
+  private readonly balancer = balancerNode(this.view);
+  private readonly records = new Map<number, ServerRecord>();
 
-  constructor(view: View, report: Reporter, balancer: number, settings: BalancerSettings) {
-    this.view = view;
-    this.report = report;
-    this.balancer = balancer;
-    this.settings = settings;
-    this.reset();
+  onStart(node: number): void {
+    if (node === this.balancer) this.records.clear();
   }
 
-  /** Resets all records when the balancer starts. */
-  reset(): void {
-    this.records.length = 0;
-    for (let node = 0; node < this.view.nodeCount; node += 1) {
-      this.records.push({ open: 0, sentAt: 0, passed: 0, failed: 0, up: true, isUnchecked: true });
-    }
+  /** A check that is still pending when the next one begins counts as failed. */
+  onSend(from: number, node: number, payload: Payload): void {
+    if (from !== this.balancer || payload.kind !== 'connect' || payload.tls === true) return;
+    if (asBalancer(this.view.state(from))?.connections.some(({ tag }) => tag === payload.tag) === true)
+      return;
+    const record = this.of(node);
+    record.close(false);
+    record.open = payload.tag;
+    record.sentAt = this.view.localClock(from);
   }
 
-  /** Records the start of a check of a node. A check that is still pending counts as failed. */
-  onCheckSent(node: number, { tag }: ConnectRequest): void {
-    const record = this.records[node];
-    if (record === undefined) return;
-    this.failPending(record);
-    record.open = tag;
-    record.sentAt = this.view.localClock(this.balancer);
+  onDeliver(node: number, to: number, payload: Payload): void {
+    if (to !== this.balancer || !('tag' in payload) || payload.tag !== this.of(node).open) return;
+    if (payload.kind === 'connection-refused') this.of(node).close(false);
+    else if (payload.kind === 'http-response') this.of(node).close(payload.status === 200);
+    else if (payload.kind === 'connected' && this.settings.check === 'tcp')
+      if (handshakeAfter(handshakeIn(payload), this.settings, 'check') === null) this.of(node).close(true);
   }
 
-  /** Records a node's response to a check when it is delivered to the balancer. */
-  onResponse(node: number, tag: number, passed: boolean): void {
-    const record = this.records[node];
-    if (record === undefined || record.open !== tag) return;
-    record.open = 0;
-    count(record, passed);
-  }
-
-  /** Checks the balancer's marks after a step. Returns the nodes that the step has marked down. */
-  onStep(state: BalancerState): readonly number[] {
-    const fallen: number[] = [];
-    for (const node of state.fixed.servers) {
-      const record = this.records[node];
-      const server = state.fixed.servers.indexOf(node);
-      if (record === undefined) continue;
-      if (record.open !== 0 && state.backends[server]?.check !== record.open) {
-        this.checkTimeout(node, record);
-        this.failPending(record);
-      }
+  onStep(stepped: number, _before: unknown, after: NodeState): void {
+    const state = stepped === this.balancer ? asBalancer(after) : undefined;
+    if (state === undefined) return;
+    for (const [server, node] of state.fixed.servers.entries()) {
+      const record = this.of(node);
+      if (record.open !== 0 && state.backends[server]?.check !== record.open) this.checkTimeout(node, record);
       this.checkMark(node, record, isServerUp(state, node));
-      if (record.up && !isServerUp(state, node)) fallen.push(node);
-      if (record.up !== isServerUp(state, node)) {
-        record.up = !record.up;
-        record.passed = 0;
-        record.failed = 0;
-      }
     }
-    return fallen;
   }
 
-  private checkMark(node: number, record: ServerRecord, isNowUp: boolean): void {
+  private checkMark(node: number, record: ServerRecord, isUp: boolean): void {
     const { fall, rise } = this.settings;
     const { up, passed, failed, isUnchecked } = record;
     const due = up ? failed < (isUnchecked ? 1 : fall) : passed >= rise;
     if (passed + failed > 0) record.isUnchecked = false;
-    if (due === isNowUp) {
-      if (up !== isNowUp) this.report.exercise('balancer-counts');
-      return;
-    }
-    const { view, balancer } = this;
-    this.report.violate('balancer-counts', {
-      node: balancer,
+    if (up !== isUp) Object.assign(record, { up: isUp, passed: 0, failed: 0 });
+    if (up !== isUp) this.report.exercise('balancer-counts');
+    if (due === isUp) return;
+    const deed = `counts the checks of ${this.name(node)} wrongly (rise ${rise}, fall ${fall})`;
+    const seen = `${isUp ? 'up' : 'down'} after ${passed} passed, ${failed} failed in a row`;
+    this.blame('balancer-counts', this.balancer, deed, {
       others: [node],
-      message: `${view.name(balancer)} counts the checks of ${view.name(node)} wrongly (rise ${rise}, fall ${fall}).`,
       expected: due ? 'up' : 'down',
-      seen: `${isNowUp ? 'up' : 'down'} after ${passed} passed, ${failed} failed in a row`,
+      seen,
     });
   }
 
-  /** Checks that a check that ends without a response has not exceeded its timeout. */
-  private checkTimeout(node: number, { sentAt }: ServerRecord): void {
-    const { view, balancer } = this;
-    const waited = view.localClock(balancer) - sentAt;
-    const longest = longestCheck(this.settings);
+  /** Ends a check that has had no response, which must not have exceeded its timeout. */
+  private checkTimeout(node: number, record: ServerRecord): void {
+    record.close(false);
+    const [waited, longest] = [
+      this.view.localClock(this.balancer) - record.sentAt,
+      longestCheck(this.settings),
+    ];
     if (waited <= longest + 1) return;
-    this.report.violate('balancer-counts', {
-      node: balancer,
+    const deed = `waits too long for ${this.name(node)} to respond to a check`;
+    const detail = {
       others: [node],
-      message: `${view.name(balancer)} waits too long for ${view.name(node)} to respond to a check.`,
       expected: `failed after ${longest} µs`,
       seen: `open after ${waited} µs`,
-    });
+    };
+    this.blame('balancer-counts', this.balancer, deed, detail);
   }
 
-  private failPending(record: ServerRecord): void {
-    if (record.open !== 0) count(record, false);
-    record.open = 0;
+  private of(node: number): ServerRecord {
+    return this.records.getOrInsertComputed(node, () => new ServerRecord());
   }
-}
-
-function count(record: ServerRecord, passed: boolean): void {
-  record.passed = passed ? record.passed + 1 : 0;
-  record.failed = passed ? 0 : record.failed + 1;
 }

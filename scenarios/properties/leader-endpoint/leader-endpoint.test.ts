@@ -25,11 +25,11 @@ testCases(
     kind: 'read',
     stopped: 4,
   },
-  (s, { world, report }) => {
-    const monitor = leaderEndpoint(s.context).monitor(world, report, new Set());
+  (s, bench) => {
+    const monitor = bench.monitor(leaderEndpoint(s.context));
     monitor.onConditions?.();
     monitor.onStop?.(s.stopped, null);
-    world.now += 3 * SECOND;
+    bench.world.now += 3 * SECOND;
     monitor.onStep?.(4, partial(s.before), partial(s.after), null);
     monitor.onSend?.(s.from, 0, partial({ kind: s.kind }));
   },
@@ -63,8 +63,8 @@ testCases(
     restarted: 1,
     response: { kind: 'http-response', tag: 1, status: 200 },
   },
-  (s, { world, report }) => {
-    const monitor = leaderEndpoint(s.context).monitor(world, report, new Set());
+  (s, bench) => {
+    const monitor = bench.monitor(leaderEndpoint(s.context));
     monitor.onSend?.(4, 0, partial({ kind: 'connect', tag: 1 }));
     monitor.onDeliver?.(0, s.to, partial(s.response), 0);
     monitor.onStart?.(s.restarted, { kind: 'blank' });

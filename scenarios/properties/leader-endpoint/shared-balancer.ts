@@ -2,6 +2,7 @@ import { defineExcuse } from '../../../sim/index.ts';
 import type { OpenExemption } from '../../../sim/index.ts';
 import type { ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { clusterDataOf } from '../observer/inspection.ts';
+import { balancerNode } from '../tracking/balancer-of.ts';
 
 /**
  * An operator has bootstrapped a second cluster in the balancer's pool. Each response is still checked against its own
@@ -13,7 +14,8 @@ export const TWO_CLUSTERS = defineExcuse({
 });
 
 /** Returns a monitor that records each period in which nodes of two clusters pass the balancer's health checks. */
-export function watchSharedBalancer(view: View, report: Reporter, balancer: number): ClusterMonitor {
+export function watchSharedBalancer(view: View, report: Reporter): ClusterMonitor {
+  const balancer = balancerNode(view);
   /** The cluster of each running node whose last response to the balancer had status 200. */
   const passing = new Map<number, number>();
   let exemption: OpenExemption | undefined;

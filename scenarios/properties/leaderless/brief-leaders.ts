@@ -1,19 +1,17 @@
 import type { LeaderlessSettings } from '../../../core/controller/index.ts';
 import type { Reporter } from '../cluster.ts';
-import { declared } from '../declaration.ts';
+import { always, declared } from '../declaration.ts';
 import { followEpisodes } from '../documented/leaderless-episodes.ts';
 import type { Episode } from '../documented/leaderless-episodes.ts';
 import type { Observation } from '../documented/observation.ts';
 
 /** The property that {@link checkBriefLeaders} checks. */
 export const BRIEF_LEADERS = declared({ tier: 'guarantee', subject: 'leaderless-warning' }, [
-  {
-    id: 'brief-leaders-are-named',
-    sentence:
-      'Beside a leaderless warning, a controller names exactly the leaders that it has logged during that episode.',
-    requirements: ['S4.5'],
-    kind: 'always',
-  },
+  always(
+    'brief-leaders-are-named',
+    'Beside a leaderless warning, a controller names exactly the leaders that it has logged during that episode.',
+    ['S4.5'],
+  ),
 ]);
 
 /** Compares the leaders that a controller names beside each warning with those in its own log. */

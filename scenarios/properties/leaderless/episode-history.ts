@@ -5,7 +5,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
 import { earlierOf } from '../../nodes/releases/own-version.ts';
 import type { Reporter, View } from '../cluster.ts';
-import { declared } from '../declaration.ts';
+import { always, declared } from '../declaration.ts';
 import { followEpisodes } from '../documented/leaderless-episodes.ts';
 import type { Episode } from '../documented/leaderless-episodes.ts';
 import type { Observation } from '../documented/observation.ts';
@@ -13,13 +13,11 @@ import { episodesOf } from '../observer/inspection.ts';
 
 /** The property that {@link checkEpisodeHistory} checks. */
 export const EPISODE_HISTORY = declared({ tier: 'guarantee', subject: 'leaderless-warning' }, [
-  {
-    id: 'episode-history',
-    sentence:
-      'Every ended episode is logged and listed exactly once, with its start, its duration and the level that it reached.',
-    requirements: ['S4.5'],
-    kind: 'always',
-  },
+  always(
+    'episode-history',
+    'Every ended episode is logged and listed exactly once, with its start, its duration and the level that it reached.',
+    ['S4.5'],
+  ),
 ]);
 
 /** Compares the ended episodes that a controller logs and lists with those that its responses have shown. */

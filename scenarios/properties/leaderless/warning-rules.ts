@@ -1,57 +1,42 @@
 import type { LeaderlessSettings } from '../../../core/controller/index.ts';
-import type { Micros, PropertyInfo, PropertyKind } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import type { Reporter } from '../cluster.ts';
-import { declared } from '../declaration.ts';
+import { always, declared, eventually } from '../declaration.ts';
 import { LEVELS, followEpisodes } from '../documented/leaderless-episodes.ts';
 import type { Warning } from '../documented/leaderless-episodes.ts';
 import { missingWarning, wrongWarning } from '../documented/leaderless-warning.ts';
 import type { Observation } from '../documented/observation.ts';
 
-const info = (
-  id: string,
-  kind: PropertyKind,
-  requirements: readonly string[],
-  sentence: string,
-): PropertyInfo => ({ id, sentence, requirements, kind });
-
 /** The properties that {@link checkWarningRules} checks. */
 export const WARNING_RULES = declared({ tier: 'guarantee', subject: 'leaderless-warning' }, [
-  info(
-    'rearms',
-    'eventually',
-    ['C4', 'S4.3'],
-    'A controller also warns in a new episode after an earlier one has ended.',
-  ),
-  info(
+  eventually('rearms', 'A controller also warns in a new episode after an earlier one has ended.', [
+    'C4',
+    'S4.3',
+  ]),
+  eventually(
     'flapping-does-not-silence',
-    'eventually',
-    ['S4.5'],
     'A controller also warns in an episode in which leaders appeared but did not stay.',
+    ['S4.5'],
   ),
-  info(
+  always(
     'time-since-leader',
-    'always',
-    ['S4.2'],
     "The warning states the time since the episode began, by the controller's own clock, exact to the millisecond.",
+    ['S4.2'],
   ),
-  info(
+  always(
     'never-warns-early',
-    'always',
-    ['C4', 'S4.3'],
     'No level is reported before the episode has lasted for longer than its threshold.',
+    ['C4', 'S4.3'],
   ),
-  info(
+  always(
     'never-warns-under-a-leader',
-    'always',
-    ['S4.2', 'S4.3'],
     'A controller that knows a leader, or belongs to no cluster, does not warn that there is none.',
+    ['S4.2', 'S4.3'],
   ),
-  info(
-    'warns-once',
-    'always',
-    ['S4.3', 'S4.5'],
-    'Each level is reported at most once per episode, WARNING before CRITICAL.',
-  ),
+  always('warns-once', 'Each level is reported at most once per episode, WARNING before CRITICAL.', [
+    'S4.3',
+    'S4.5',
+  ]),
 ]);
 
 /** The largest allowed error of the stated time without a leader. */

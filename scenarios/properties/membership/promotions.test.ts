@@ -21,18 +21,14 @@ it.each([1_000, 4_100])(
     );
     for (let index = 1; index <= commits; index += 1) {
       world.now = index * 10_000;
-      promotions.onCommit(index);
+      promotions.onStep(1, undefined, patched(follower(1, preparedDisk(1)), { commit: index }));
     }
     // 100 ms since the last contact and a timeout of 200 ms are up to 333 ms on a slow clock.
     for (const match of [commits - 34, commits - 35]) {
       const leader = patched(asLeader(follower(0, preparedDisk(0)), [0, 0, match]), {
         'role.progress.1.ackedSentAt': world.now - 100_000,
       });
-      promotions.onConfiguration(
-        0,
-        patched(leader, { 'configuration.members.2.suffrage': 'staging' }),
-        leader,
-      );
+      promotions.onStep(0, patched(leader, { 'configuration.members.2.suffrage': 'staging' }), leader);
     }
     expect(seen).toEqual([expect.stringContaining(`up to ${commits - 35};`)]);
   },

@@ -7,22 +7,27 @@ import { Removals } from './removals.ts';
 /** A leader that has committed the removal of ctrl3 at index 3. */
 const REMOVER = patched(LEADING, { commit: 3, 'durable.log.entries.1': configure(2, voters(2)) });
 
-function afterRemoval({ world, report }: Bench): Removals {
-  const removals = new Removals(world, report);
-  removals.onCommit(0, REMOVER);
+function afterRemoval(bench: Bench): Removals {
+  const removals = bench.checker(Removals);
+  removals.onStep(0, undefined, REMOVER, null);
   return removals;
 }
 
 testCases(
   "requires a notice in response to a removed member's pre-vote",
-  { 'ctrl1.state': REMOVER, request: { to: 1, incarnation: 3, preVote: true }, to: 1, index: 3 },
+  {
+    'ctrl1.state': REMOVER,
+    request: { kind: 'vote', to: 1, incarnation: 3, preVote: true },
+    to: 1,
+    index: 3,
+  },
   (s, bench) => {
     const removals = afterRemoval(bench);
-    removals.onVoteRequest(0, 2, partial(s.request));
-    removals.onStep(1, null);
-    removals.onStep(0, { kind: 'receive', from: 2, message: partial(s.request) });
-    removals.onNoticeSent(0, s.to, s.index);
-    removals.onStep(0, { kind: 'receive', from: 2, message: partial({}) });
+    removals.onDeliver(2, 0, partial(s.request));
+    removals.onStep(1, LEADING, LEADING, null);
+    removals.onStep(0, REMOVER, REMOVER, { kind: 'receive', from: 2, message: partial(s.request) });
+    removals.onSend(0, s.to, partial({ kind: 'vote-response', removedAt: s.index }));
+    removals.onStep(0, REMOVER, REMOVER, { kind: 'receive', from: 2, message: partial({}) });
   },
   [
     ['a notice of removal; seen none [2]', {}],
@@ -42,11 +47,11 @@ testCases(
 
 testCases(
   'requires a candidate to act on a valid notice',
-  { 'ctrl3.state.role.kind': 'candidate', notice: { to: 3, removedAt: 3 } },
+  { 'ctrl3.state.role.kind': 'candidate', notice: { kind: 'vote-response', to: 3, removedAt: 3 } },
   (s, bench) => {
     const removals = afterRemoval(bench);
-    removals.onNoticeDelivered(2, partial(s.notice));
-    removals.checkReaction(1, s.ctrl2.state);
+    removals.onDeliver(0, 2, partial(s.notice));
+    removals.onStep(1, undefined, s.ctrl2.state, null);
     removals.onEnd();
   },
   [
@@ -73,12 +78,12 @@ const snapshot = {
 testCases(
   'learns of a removal from messages, compactions and snapshots',
   { 'ctrl1.durable': REMOVER.durable, 'ctrl3.durable.removed': true, saved: REMOVER.durable, sent: 2 },
-  (s, { world, report }) => {
-    const removals = new Removals(world, report);
-    removals.onCommit(0, LEADING);
-    removals.onCompaction(0, REMOVER.durable, s.saved);
-    removals.onCommitSent(0, s.sent);
-    removals.onRemovalKnown(2, s.ctrl3.state);
+  (s, bench) => {
+    const removals = bench.checker(Removals);
+    removals.onStep(0, undefined, LEADING, null);
+    removals.onDurable(0, REMOVER.durable, s.saved);
+    removals.onSend(0, 1, partial({ kind: 'append', commit: s.sent }));
+    removals.onStep(2, undefined, patched(s.ctrl3.state, { 'durable.removed': true }), null);
   },
   [
     [

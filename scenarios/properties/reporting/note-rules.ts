@@ -182,7 +182,8 @@ function keepsLastEntry({ durable: { log } }: MemberState, after: MemberState): 
   return hasEntry(after.durable, index, termOf(log, index));
 }
 
-function joinDisk({ membership }: ControllerState): JoinDurable {
+/** Returns the join state that a controller saves. */
+export function joinDisk({ membership }: ControllerState): JoinDurable {
   return membership.joining.target.durable;
 }
 

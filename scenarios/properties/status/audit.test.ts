@@ -5,7 +5,7 @@ import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-fixture.ts';
 import { patched } from '../../testing/patch.ts';
 import { put } from '../testing/builders.ts';
-import { LEADING, SILENT, testCases } from '../testing/checker-cases.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import { StatusAudits } from './audit.ts';
 
 describe('the property status-audit', () => {
@@ -65,7 +65,10 @@ const misdated = { [`${AUDIT}.evidenceAge`]: 6 };
 testCases(
   'compares only the new audit records with the applied commands',
   { node: 1, before: LEADING, after: APPLIED },
-  (s, { world, report }) => new StatusAudits(world, report).onApply(s.node, s.before, s.after),
+  (s, bench) => {
+    const [before, after] = [s.before, patched(s.after, { 'role.kind': 'follower' })];
+    bench.checker(StatusAudits).onStep(s.node, partial({ raft: before }), partial({ raft: after }), null);
+  },
   [
     [
       SILENT,
@@ -76,11 +79,11 @@ testCases(
       { ...misdated, 'before.replica.applied': 0 },
     ],
     [
-      'sync, 6 µs [0]',
+      'sync, with proof 6 µs old [0]',
       misdated,
       { ...misdated, 'before.replica.machine.status.0': { incarnation: 9, online: true } },
     ],
-    ['repair, 5 µs []', { node: 0, [`${AUDIT}.cause`]: 'repair' }],
+    ['repair, with proof 5 µs old []', { node: 0, [`${AUDIT}.cause`]: 'repair' }],
     [
       'seen online → online',
       {

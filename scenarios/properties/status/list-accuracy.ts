@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { CONTROLLER_DEFAULTS } from '../../input/configuration/defaults.ts';
 import { DOCUMENTED_LATENCY, WORKING_LOSS, hasQueues, longestTransit } from '../bounds.ts';
 import type { ClusterContext, Reporter } from '../cluster.ts';
-import { declared } from '../declaration.ts';
+import { always, declared } from '../declaration.ts';
 import type { Observation } from '../documented/observation.ts';
 import type { OverdueListener } from '../documented/status-convergence.ts';
 import { StatusRows } from '../documented/status-rows.ts';
@@ -11,13 +11,11 @@ import { lacksHeartbeats } from '../documented/withheld-heartbeats.ts';
 
 /** The property that {@link checkListAccuracy} checks. */
 export const LIST_ACCURACY = declared({ tier: 'guarantee', subject: 'status-convergence' }, [
-  {
-    id: 'lists-are-right',
-    sentence:
-      'With the documented timeout and delays, and at most 5 % of the messages lost, at least 99.9 % of the statuses in all lists are correct, among those that the rules of converges-in-3s decide. Lost heartbeats are no exemption here.',
-    requirements: ['S1.6'],
-    kind: 'always',
-  },
+  always(
+    'lists-are-right',
+    'With the documented timeout and delays, and at most 5 % of the messages lost, at least 99.9 % of the statuses in all lists are correct, among those that the rules of converges-in-3s decide. Lost heartbeats are no exemption here.',
+    ['S1.6'],
+  ),
 ]);
 
 /** The largest share of observations that may be wrong (requirement S1.6). */

@@ -17,6 +17,7 @@ import { context } from '../testing/builders.ts';
 import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import type { Bench } from '../testing/checker-cases.ts';
 import { SlowNetwork } from './slow-network.ts';
+import { patched } from '../../testing/patch.ts';
 
 describe('the property nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });
@@ -161,7 +162,7 @@ const NETWORK = {
   context,
   'ctrl1.state': { raft: LEADING },
   'ctrl2.state': {
-    raft: LEADING,
+    raft: patched(LEADING, { 'fixed.self': 1 }),
     status: { view: null, leaderReport: null, peers: [{ online: true }, undefined, {}] },
   },
   'context.profile.disk.latency.1': 10_000,
@@ -189,16 +190,19 @@ const reportedAs = (online: boolean): Patch => ({
 });
 
 /** Checks what ctrl2 knows of ctrl3 twice a second, until the first violation. */
-function poll(s: typeof NETWORK, { world, report, lines }: Bench): void {
+function poll(s: typeof NETWORK, bench: Bench): void {
+  const { world, lines } = bench;
   const truth = {
     expected: (_: number, id: number) => (id === 2 ? s.truth : undefined),
   };
-  const network = new SlowNetwork(s.context, partial(s), world, report, partial(truth));
+  const network = bench.checker(SlowNetwork, { heartbeat: s.heartbeat });
+  network.rows = truth;
+  network.threshold.warmPairs = s.warmPairs;
   world.holdUp(2, 3, s.heldUntil);
   world.setOneWay(2, 3, { ...world.link(2, 3), loss: s.loss });
   for (; world.now < 25_000_000 && lines.length === 0; world.now += 500_000) {
-    network.refresh();
-    network.updateWarmPairs(s.warmPairs);
+    network.onConditions();
+    network.onDeliver(0, 1, partial({ kind: 'heartbeat', to: 9 }));
     network.checkPeriodically(1);
   }
 }

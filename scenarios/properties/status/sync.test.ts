@@ -63,13 +63,13 @@ testCases(
     resetBefore: 0,
     resetAfter: 0,
   },
-  (s, { world, report }) => {
-    const sync = new ActiveSync(world, report);
+  (s, bench) => {
+    const sync = bench.checker(ActiveSync);
     sync.onSend(1, 0, partial(s.earlier));
-    sync.reset(s.resetBefore);
-    sync.onStep(1, partial(s.state));
-    sync.reset(s.resetAfter);
-    world.events += 1;
+    sync.onStop(s.resetBefore);
+    sync.compare(1, partial(s.state));
+    sync.onStop(s.resetAfter);
+    bench.world.events += 1;
     sync.checkOverdue();
   },
   [

@@ -124,6 +124,18 @@ describe('the property dynamic-threshold', () => {
   });
 });
 
+/** Delivers a heartbeat to a controller that has this status. */
+function deliver(
+  threshold: DynamicThreshold,
+  node: number,
+  from: number,
+  message: object,
+  status: object,
+): void {
+  Object.assign(threshold.view, { state: () => ({ raft: { durable: { incarnation: 2 } }, status }) });
+  threshold.onDeliver(from, node, partial({ kind: 'heartbeat', to: 2, ...message }));
+}
+
 const PEER = { incarnation: 3, online: true, delay: 110_000, awaitedAt: 5 };
 const unsampled = 'an average of 125000 µs';
 const inView = { 'after.view.online.2': false, 'after.peers.2.online': true, at: 270_004 };
@@ -141,12 +153,12 @@ testCases(
     after: { peers: [undefined, undefined, { ...PEER, online: false }] },
     at: 240_001,
   },
-  (s, { world, report }) => {
-    const threshold = new DynamicThreshold(partial(s.settings), world, report);
-    if (s.beats) threshold.onHeartbeatTimer(1);
-    threshold.onDeliver(1, 2, partial(s.message), partial(s.known));
+  (s, bench) => {
+    const [{ world }, threshold] = [bench, bench.checker(DynamicThreshold, { heartbeat: s.settings })];
+    if (s.beats) threshold.onTimer(1, BEAT);
+    deliver(threshold, 1, 2, s.message, s.known);
     threshold.checkAverage(1, 2, partial(s.before));
-    threshold.onDeliver(1, 2, partial({ ...s.message, echo: -1, held: -1 }), partial(s.before));
+    deliver(threshold, 1, 2, { ...s.message, echo: -1, held: -1 }, s.before);
     world.now = s.at;
     threshold.checkTimeouts(1, partial(s.before), partial(s.after), true);
     threshold.checkLeaderView(1, partial(s.after));
@@ -177,12 +189,11 @@ testCases(
 );
 
 it('counts an average as warm from its 32nd sample until the peer is forgotten', () => {
-  const { world, report } = new Bench();
-  const threshold = new DynamicThreshold(partial({ interval: 1 }), world, report);
+  const threshold = new Bench().checker(DynamicThreshold, { heartbeat: { interval: 1 } });
   const status = { peers: [PEER] };
   const warmAfter = (node: number, samples: number) => {
     for (let at = 0; at < samples; at += 1)
-      threshold.onDeliver(node, 0, partial({ incarnation: 3, latest: 0, held: 0 }), partial(status));
+      deliver(threshold, node, 0, { incarnation: 3, latest: 0, held: 0 }, status);
     return threshold.warmPairs;
   };
   expect({

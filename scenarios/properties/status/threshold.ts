@@ -1,5 +1,9 @@
-import type { HeartbeatSettings, StatusHeartbeat, StatusState } from '../../../core/controller/index.ts';
-import type { Reporter, View } from '../cluster.ts';
+import { BEAT } from '../../../core/controller/index.ts';
+import type { StatusHeartbeat, StatusState } from '../../../core/controller/index.ts';
+import { SECOND } from '../../../sim/index.ts';
+import { asController } from '../../nodes/raft-cluster/types.ts';
+import { Checker } from '../checker.ts';
+import type { Payload } from '../cluster.ts';
 
 /** The average delay before the first sample, in microseconds. It must equal the core's initial value. */
 const INITIAL_AVERAGE = 125_000;
@@ -7,20 +11,10 @@ const INITIAL_AVERAGE = 125_000;
 /** The limit of the average, in microseconds, unless the link stays slow. */
 const PROMPT = 300_000;
 
-const SECOND = 1_000_000;
-
 /** The range of an estimate's `slowFor`, and the values from which its link stays slow. */
-const SLOW_FOR = {
-  min: -3 * SECOND,
-  max: 20 * SECOND,
-  usually: 13 * SECOND,
-  withoutPromptLink: 1_200_000,
-};
+const SLOW_FOR = { min: -3 * SECOND, max: 20 * SECOND, usually: 13 * SECOND, withoutPromptLink: 1_200_000 };
 
-/**
- * The microseconds by which a timeout may be late, because timers round to whole microseconds of a drifting
- * clock.
- */
+/** The time by which a timeout may be late, because timers round to whole microseconds of a drifting clock. */
 const TOLERANCE = 2;
 
 /** The monitor's own calculation of one controller's average delay and proof of life for one peer. */
@@ -44,21 +38,19 @@ interface PeerEstimate {
   samples: number;
 }
 
-/**
- * The number of delay samples after which a moving average counts as reliable (warm). Its initial value then
- * has a weight below 2 %.
- */
+/** The number of samples after which an average is reliable, or _warm_. Its initial value then weighs less than 2 %. */
 const WARM_SAMPLES = 32;
 
 /**
- * Checks dynamic-threshold. It recomputes each moving average from the delivered heartbeats, and compares
- * every transition to offline with the resulting timeout.
+ * Checks dynamic-threshold. It recomputes each moving average from the delivered heartbeats, and compares every transition to
+ * offline with the resulting timeout. The transition may be late only at the end of a save or a change of the conditions.
  */
-export class DynamicThreshold {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly settings: HeartbeatSettings;
-  /** By {@link indexOf}. Replace entries only through `open` and `close`, which keep `warm` correct. */
+export class DynamicThreshold extends Checker {
+  readonly deliversOf = ['heartbeat'];
+  /** The number of ordered pairs of controllers whose average is warm. */
+  warmPairs = 0;
+  private readonly settings = this.controller.heartbeat;
+  /** By {@link indexOf}. Replace entries only through `open` and `close`, which keep `warmPairs` correct. */
   private readonly estimates: (PeerEstimate | undefined)[] = [];
   /** By node: the local time at which its heartbeat timer last fired. */
   private readonly beatAt: number[] = [];
@@ -66,16 +58,8 @@ export class DynamicThreshold {
   private readonly catchingUp: boolean[] = [];
   /** By node: the heartbeat that has just been delivered to it, if it did not know the sender. */
   private readonly fromUnknownPeers: (StatusHeartbeat | undefined)[] = [];
-  /**
-   * The number of ordered pairs of controllers whose average delay has at least {@link WARM_SAMPLES} samples.
-   */
-  private warm = 0;
-
-  constructor(settings: HeartbeatSettings, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.settings = settings;
-  }
+  /** By node: the last true time at which a save or a change of the conditions may have delayed its timers. */
+  private readonly delayedAt = Array.from({ length: this.view.nodeCount }, () => 0);
 
   /** Forgets the averages of a node that has restarted. */
   onStart(node: number): void {
@@ -84,46 +68,44 @@ export class DynamicThreshold {
     for (let peer = 0; peer < this.view.nodeCount; peer += 1) this.close(this.indexOf(node, peer));
   }
 
-  /**
-   * The number of ordered pairs of controllers whose average delay has at least {@link WARM_SAMPLES} samples.
-   */
-  get warmPairs(): number {
-    return this.warm;
+  /** A resumed node first releases the step that the pause delayed, before the change of conditions is reported. */
+  onFault(_fault: unknown, ended: boolean): void {
+    if (ended) this.onConditions();
   }
 
-  /**
-   * Adds a heartbeat to the average when it is delivered to the incarnation to which it is addressed. If the
-   * receiver does not know the sender yet, the heartbeat is added after the step, provided that the step has
-   * added the peer.
-   */
-  onDeliver(node: number, from: number, message: StatusHeartbeat, status: StatusState): void {
-    const peer = status.peers[from];
+  onConditions(): void {
+    this.delayedAt.fill(this.view.now);
+  }
+
+  onDurable(node: number): void {
+    this.delayedAt[node] = this.view.now;
+  }
+
+  /** The timer is recorded now and not with its step, which is released only after all of its saves. */
+  onTimer(node: number, timer: number): void {
+    if (timer !== BEAT) return;
+    this.catchingUp[node] = this.isLate(node);
+    this.beatAt[node] = this.view.localClock(node);
+  }
+
+  /** If the receiver does not know the sender yet, the heartbeat is added after the step, if that has added the peer. */
+  onDeliver(from: number, node: number, message: Payload): void {
+    const state = asController(this.view.state(node));
+    if (message.kind !== 'heartbeat' || state?.raft.durable.incarnation !== message.to) return;
+    const peer = state.status.peers[from];
     this.fromUnknownPeers[node] = peer === undefined ? message : undefined;
     if (peer?.incarnation !== message.incarnation) return;
     const at = this.indexOf(node, from);
-    let estimate = this.estimates[at];
-    if (estimate?.incarnation !== peer.incarnation) estimate = this.open(at, peer);
-    this.addSample(estimate, node, message);
+    const known = this.estimates[at];
+    this.addSample(known?.incarnation === peer.incarnation ? known : this.open(at, peer), node, message);
   }
 
-  private open(
-    at: number,
-    { incarnation, awaitedAt }: NonNullable<StatusState['peers'][number]>,
-  ): PeerEstimate {
+  private open(at: number, peer: NonNullable<StatusState['peers'][number]>): PeerEstimate {
     this.close(at);
-    const estimate = {
-      incarnation,
-      average: INITIAL_AVERAGE,
-      provenAt: -1,
-      slowFor: 0,
-      countedAt: awaitedAt,
-      wasPrompt: false,
-      arrivedAt: awaitedAt,
-      resumedAt: -1,
-      samples: 0,
-    };
-    this.estimates[at] = estimate;
-    return estimate;
+    const { incarnation, awaitedAt } = peer;
+    const times = { provenAt: -1, countedAt: awaitedAt, arrivedAt: awaitedAt, resumedAt: -1 };
+    const delays = { average: INITIAL_AVERAGE, samples: 0, slowFor: 0, wasPrompt: false };
+    return (this.estimates[at] = { incarnation, ...times, ...delays });
   }
 
   private addSample(estimate: PeerEstimate, node: number, message: StatusHeartbeat): void {
@@ -133,16 +115,13 @@ export class DynamicThreshold {
     estimate.arrivedAt = now;
     if (isNewProof && message.echo >= estimate.resumedAt) estimate.provenAt = message.echo;
     // A heartbeat that waited at either end during a pause does not measure the network.
-    if (message.held < 0 || this.hasWaited(node)) return;
+    if (message.held < 0 || this.catchingUp[node] === true || this.isLate(node)) return;
     const roundTrip = now - message.latest - message.held;
     const oneWay = Math.max(0, Math.floor(roundTrip / 2));
     const counts = isNewProof || !estimate.wasPrompt;
+    const counted = Math.min(now - estimate.countedAt, SECOND);
     if (oneWay <= PROMPT) estimate.slowFor = Math.max(estimate.slowFor - SECOND, SLOW_FOR.min);
-    else if (counts)
-      estimate.slowFor = Math.min(
-        estimate.slowFor + Math.min(now - estimate.countedAt, SECOND),
-        SLOW_FOR.max,
-      );
+    else if (counts) estimate.slowFor = Math.min(estimate.slowFor + counted, SLOW_FOR.max);
     if (counts) estimate.countedAt = now;
     if (estimate.slowFor === SLOW_FOR.min) estimate.wasPrompt = true;
     const staysSlow = this.staysSlow(estimate, node);
@@ -151,7 +130,7 @@ export class DynamicThreshold {
     estimate.average += Math.round(Math.min(oneWay - estimate.average, SECOND) / 8);
     if (!staysSlow) estimate.average = Math.min(estimate.average, PROMPT);
     estimate.samples += 1;
-    if (estimate.samples === WARM_SAMPLES) this.warm += 1;
+    if (estimate.samples === WARM_SAMPLES) this.warmPairs += 1;
   }
 
   private staysSlow({ slowFor }: PeerEstimate, node: number): boolean {
@@ -160,35 +139,24 @@ export class DynamicThreshold {
     return slowFor >= SLOW_FOR.usually || own.every((each) => each?.wasPrompt !== true);
   }
 
-  /** Records that a node's heartbeat timer has fired, and whether it was late. */
-  onHeartbeatTimer(node: number): void {
-    this.catchingUp[node] = this.isLate(node);
-    this.beatAt[node] = this.view.localClock(node);
-  }
-
   /** Compares a controller's average delay with the recomputed one after it has processed a heartbeat. */
   checkAverage(node: number, from: number, status: StatusState): void {
     const peer = status.peers[from];
     const fromUnknownPeer = this.fromUnknownPeers[node];
     this.fromUnknownPeers[node] = undefined;
-    if (fromUnknownPeer !== undefined && peer?.incarnation === fromUnknownPeer.incarnation) {
+    if (fromUnknownPeer !== undefined && peer?.incarnation === fromUnknownPeer.incarnation)
       this.addSample(this.open(this.indexOf(node, from), peer), node, fromUnknownPeer);
-    }
     const estimate = this.estimates[this.indexOf(node, from)];
     if (estimate === undefined || peer?.incarnation !== estimate.incarnation) return;
     this.report.exercise('dynamic-threshold');
     if (peer.delay === estimate.average) return;
-    this.violate(node, from, `an average of ${estimate.average} µs`, `${peer.delay} µs`);
+    this.fail(node, from, `an average of ${estimate.average} µs`, `${peer.delay} µs`);
   }
 
-  /**
-   * Checks the timing of each peer that a controller has just marked offline. `isPunctual` is false if its
-   * timers may have been delayed.
-   */
-  checkTimeouts(node: number, was: StatusState, now: StatusState, isPunctual: boolean): void {
-    const count = Math.max(was.peers.length, now.peers.length);
-    for (let id = 0; id < count; id += 1) {
-      const before = was.peers[id];
+  /** Checks the timing of each peer that a controller has just marked offline. */
+  checkTimeouts(node: number, was: StatusState, now: StatusState, isTimer: boolean): void {
+    const isPunctual = isTimer && this.view.now > (this.delayedAt[node] ?? 0);
+    for (const [id, before] of was.peers.entries()) {
       const after = now.peers[id];
       if (before === undefined || before === after) continue;
       // A controller forgets a peer that leaves the configuration, even through a rollback. An older
@@ -203,19 +171,14 @@ export class DynamicThreshold {
       this.report.exercise('dynamic-threshold');
       const allowed = this.timeoutFor(estimate.average);
       const unproven = this.view.localClock(node) - estimate.provenAt;
-      if (unproven < allowed || (isPunctual && unproven > allowed + TOLERANCE)) {
-        this.violate(node, id, `offline after ${allowed} µs without proof`, `after ${unproven} µs`);
-      }
+      if (unproven < allowed || (isPunctual && unproven > allowed + TOLERANCE))
+        this.fail(node, id, `offline after ${allowed} µs without proof`, `after ${unproven} µs`);
     }
   }
 
-  /**
-   * Checks that a leader has waited a full timeout for each peer that it reports as offline without ever
-   * having had a proof of life.
-   */
+  /** Checks that a leader has waited a full timeout for each peer that it reports as offline without ever having had a proof. */
   checkLeaderView(node: number, status: StatusState): void {
-    for (let id = 0; id < status.peers.length; id += 1) {
-      const peer = status.peers[id];
+    for (const [id, peer] of status.peers.entries()) {
       if (peer === undefined || status.view?.online[id] !== false) continue;
       const estimate = this.estimates[this.indexOf(node, id)];
       const isSampled = estimate?.incarnation === peer.incarnation;
@@ -225,7 +188,7 @@ export class DynamicThreshold {
       const awaited = this.view.localClock(node) - peer.awaitedAt;
       this.report.exercise('dynamic-threshold');
       if (awaited < allowed)
-        this.violate(node, id, `offline after ${allowed} µs without proof`, `after ${awaited} µs`);
+        this.fail(node, id, `offline after ${allowed} µs without proof`, `after ${awaited} µs`);
     }
   }
 
@@ -234,7 +197,7 @@ export class DynamicThreshold {
   }
 
   private close(at: number): void {
-    if ((this.estimates[at]?.samples ?? 0) >= WARM_SAMPLES) this.warm -= 1;
+    if ((this.estimates[at]?.samples ?? 0) >= WARM_SAMPLES) this.warmPairs -= 1;
     this.estimates[at] = undefined;
   }
 
@@ -242,21 +205,12 @@ export class DynamicThreshold {
     return this.view.localClock(node) - (this.beatAt[node] ?? 0) > 2 * this.settings.interval;
   }
 
-  private hasWaited(node: number): boolean {
-    return this.catchingUp[node] === true || this.isLate(node);
-  }
-
   private indexOf(node: number, peer: number): number {
     return node * this.view.nodeCount + peer;
   }
 
-  private violate(node: number, peer: number, expected: string, seen: string): void {
-    this.report.violate('dynamic-threshold', {
-      node,
-      others: [peer],
-      message: `The timeout of ${this.view.name(node)} for ${this.view.name(peer)} does not match the delay between them.`,
-      expected,
-      seen,
-    });
+  private fail(node: number, peer: number, expected: string, seen: string): void {
+    const message = `The timeout of ${this.name(node)} for ${this.name(peer)} does not match the delay between them.`;
+    this.violate('dynamic-threshold', node, { others: [peer], message, expected, seen });
   }
 }

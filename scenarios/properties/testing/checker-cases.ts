@@ -3,6 +3,8 @@ import type { Micros } from '../../../sim/index.ts';
 import { WakeList } from '../../../sim/checks/property/wake-list.ts';
 import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
+import { DEFAULTS } from '../../input/file/defaults.ts';
+import type { Checker } from '../checker.ts';
 import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
 import { Connectivity } from '../availability/connectivity.ts';
 import { Checkers } from '../replication/raft-safety/checkers.ts';
@@ -42,6 +44,7 @@ export class Bench {
   readonly lines: string[] = [];
   readonly connectivity: Connectivity;
   readonly checkers: Checkers;
+  private readonly context: typeof context;
   private readonly wakes = new WakeList<() => void>();
   readonly report: Reporter = {
     exercise: () => undefined,
@@ -55,6 +58,7 @@ export class Bench {
   /** Creates the world, whose conditions have held since time 0. */
   constructor(situation = WORLD) {
     const { world } = this;
+    this.context = situation.context;
     this.checkers = new Checkers(situation.context, world, this.report);
     for (const [node, fields] of [
       situation.ctrl1,
@@ -81,18 +85,32 @@ export class Bench {
       if (family.properties.some(({ id, kind }) => id === property && kind === 'sometimes'))
         this.log(property);
     };
-    const monitor = family.monitor(this.world, { ...this.report, exercise }, new Set());
-    const parts = (monitor.parts ?? []).filter((part) => part !== this.connectivity);
-    const all = [this.connectivity.time, ...parts, monitor];
+    return this.withParts(family.monitor(this.world, { ...this.report, exercise }, new Set()));
+  }
+
+  /** Creates a checker like {@link monitor}. `controller` has the settings of the controller layer that differ from the defaults. */
+  checker<C extends typeof Checker>(Part: C, controller: object = {}): InstanceType<C> {
+    const settings = { ...this.context, controller: { ...DEFAULTS.controller, ...controller } };
+    return this.withParts(new Part(settings, this.world, this.report) as InstanceType<C>);
+  }
+
+  private withParts<M extends ClusterMonitor>(monitor: M): M {
+    const flatten = (each: ClusterMonitor): ClusterMonitor[] => [
+      ...(each.parts ?? []).flatMap(flatten),
+      each,
+    ];
+    const all = new Set([this.connectivity.time, ...flatten(monitor)]);
+    all.delete(this.connectivity);
     return new Proxy(monitor, {
-      get:
-        (_monitor, hook) =>
-        (...parameters: readonly unknown[]): void => {
-          for (const each of all) {
-            const handler: unknown = Reflect.get(each, hook);
-            if (typeof handler === 'function') Reflect.apply(handler, each, parameters);
-          }
-        },
+      get: (_monitor, hook) =>
+        /^on[A-Z]/.test(String(hook))
+          ? (...parameters: readonly unknown[]): void => {
+              for (const each of all) {
+                const handler: unknown = Reflect.get(each, hook);
+                if (typeof handler === 'function') Reflect.apply(handler, each, parameters);
+              }
+            }
+          : Reflect.get(monitor, hook),
     });
   }
 

@@ -180,7 +180,7 @@ export class MonitorFixture {
   }
 
   send(from: number, to: number, payload: Payload): this {
-    this.monitor.onSend?.(from, to, payload);
+    for (const each of this.monitors) each.onSend?.(from, to, payload);
     return this;
   }
 
@@ -192,7 +192,7 @@ export class MonitorFixture {
 
   /** Fires a node's timer, just before its step. */
   timer(node: number, timer = 0): this {
-    this.monitor.onTimer?.(node, timer);
+    for (const each of this.monitors) each.onTimer?.(node, timer);
     return this;
   }
 

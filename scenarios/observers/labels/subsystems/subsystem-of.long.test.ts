@@ -35,9 +35,9 @@ function reportOf(mutant: string, lines: readonly string[]): string {
 it('reports a vote that is counted twice as supporting "single leader", and shows both copies of the message', () => {
   const report = reportOf('vote-counted-twice', [
     ...['cluster: { nodes: 5 }', 'network: { duplicate: 100% }', 'duration: 10s'],
-    'properties: [gossip-decides-nothing]',
+    'properties: [votes-count-once]',
   ]);
-  expect(report).toMatch(/✗ gossip-decides-nothing violated [^;]+; supports "single leader"/);
+  expect(report).toMatch(/✗ votes-count-once violated [^;]+; supports "single leader"/);
   expect(report).toMatch(
     /receives vote granted (\(term \d+\) from ctrl\d).*receives a duplicate of vote granted \1/,
   );

@@ -13,7 +13,7 @@ const MINUTE = 60 * SECOND;
 /** Three controllers that must bootstrap their cluster themselves. */
 function fixture(bootstrapExpect = 3): ControllerFixture {
   const controller = { ...DEFAULTS.controller, bootstrapExpect };
-  return new ControllerFixture(oneCluster({ ...documented, controller }, controller)).startControllers();
+  return new ControllerFixture(oneCluster({ ...documented, controller })).startControllers();
 }
 
 /** Makes a controller belong to this cluster, or makes it blank if the id is 0. */
@@ -115,7 +115,7 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
 
   it('fails if enough connected nodes do not bootstrap, even if the first node reaches too few', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
-    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller), 4);
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }), 4);
     const blank = fixture().controller(0);
     const { settings } = blank.fixed;
     const fixed = {
@@ -135,7 +135,7 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
 
   it('fails if a node is left out, but not before its time limit', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
-    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }));
     b.startController(0).startController(2);
     b.startWith(1, { ...fixture().controller(1), cluster: 0 });
     expect(b.pass(bound - 1).violated).toEqual([]);
@@ -153,7 +153,7 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
     };
     const late = 4 * MINUTE + leaderReturnsWithin(slow);
     const found = (clusters: readonly number[]): readonly string[] => {
-      const b = new ControllerFixture(oneCluster({ ...slow, controller }, controller));
+      const b = new ControllerFixture(oneCluster({ ...slow, controller }));
       clusters.forEach((cluster, node) => b.startWith(node, { ...fixture().controller(node), cluster }));
       return b.conditions().pass(late).violated;
     };
@@ -163,7 +163,7 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
 
   it('names bootstrapExpect if there are fewer controllers than that', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 5 };
-    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }));
     for (const node of [0, 1, 2]) b.startWith(node, { ...fixture().controller(node), cluster: 0 });
     expect(b.conditions().pass(bound).violated).toEqual(['forms']);
     expect(b.violations[0]?.detail.message).toContain('bootstrapExpect: 5 controllers, and there are 3');
@@ -172,7 +172,7 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
   it('fails if enough connected nodes do not bootstrap, even if another node is cut off', () => {
     const found = (seeds: readonly number[]): ControllerFixture => {
       const controller = { ...DEFAULTS.controller, bootstrapExpect: 2 };
-      const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
+      const b = new ControllerFixture(oneCluster({ ...documented, controller }));
       const first = fixture();
       for (const node of [0, 1, 2]) {
         const state = first.controller(node);
@@ -237,7 +237,7 @@ testCases(
     service: undefined,
   },
   (s, bench) => {
-    const monitor = bench.monitor(oneCluster(s.context, partial(s.settings)));
+    const monitor = bench.monitor(oneCluster({ ...s.context, controller: partial(s.settings) }));
     bench.world.node(4).state = s.service;
     for (const [at, cluster] of s.clusters.entries())
       monitor.onStep?.(

@@ -3,33 +3,27 @@ import type { ControllerState } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
-import { leaderReturnsWithin, areTimeoutsSufficient } from '../../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
+import { areTimeoutsSufficient, leaderReturnsWithin } from '../../bounds.ts';
+import { Checker, familyOf } from '../../checker.ts';
+import type { Configuration, NodeDisk, NodeState, Note } from '../../cluster.ts';
+import { always, declared } from '../../declaration.ts';
+import type { Wait } from '../../time/waits.ts';
 import {
-  OperatorBootstraps,
   BootstrapHistory,
+  OperatorBootstraps,
   bootstrapStateOf,
   clusterOnDisk,
 } from '../../tracking/bootstrap-history.ts';
-import { Connectivity } from '../../availability/connectivity.ts';
-import { lastIndexOf, memberOf } from '../../tracking/log-reading.ts';
+import { hasMember, lastIndexOf, memberOf } from '../../tracking/log-reading.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
-import { declared } from '../../declaration.ts';
-import { Waits } from '../../time/waits.ts';
-import type { Wait } from '../../time/waits.ts';
 
-/** The properties that {@link oneCluster} checks. */
 const ONE_CLUSTER = declared({ tier: 'guarantee', subject: 'join-validation' }, [
-  {
-    id: 'one-cluster-id',
-    sentence:
-      "However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one, with two exceptions. An operator's `init` may bootstrap another on a node that knows of none. So may `bootstrapExpect` disks that took no part in bootstrapping the earlier clusters, if as many disks, or an operator, bootstrapped each of those. A node changes its cluster only by becoming blank first, and never follows the leader of another.",
-    requirements: ['S0.5', 'S2.8'],
-    kind: 'always',
-  },
+  always(
+    'one-cluster-id',
+    "However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one, with two exceptions. An operator's `init` may bootstrap another on a node that knows of none. So may `bootstrapExpect` disks that took no part in bootstrapping the earlier clusters, if as many disks, or an operator, bootstrapped each of those. A node changes its cluster only by becoming blank first, and never follows the leader of another.",
+    ['S0.5', 'S2.8'],
+  ),
   {
     id: 'forms',
     subject: 'discovery',
@@ -50,140 +44,78 @@ const RETRY_INTERVALS = 4;
 const CHECK_INTERVAL = 10_000_000;
 
 /**
- * Returns the family of properties that ensure that the nodes of a deployment form exactly one cluster
- * (requirement S0.5).
+ * Checks one-cluster-id, which no fault exempts, and forms. A cluster is due once no link, clock or node has changed, and no
+ * discovery service has responded wrongly, for the whole bound. `forms` does not apply if the cluster exists from the start.
  */
-export function oneCluster(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
-  return {
-    name: 'one-cluster',
-    properties: ONE_CLUSTER,
-    monitor: (view, report) => new OneClusterMonitor(context, controller, view, report),
-  };
-}
-
-/**
- * Checks that all nodes join the same cluster, and that a cluster forms in time once links, clocks and nodes
- * have stopped changing.
- */
-class OneClusterMonitor implements ClusterMonitor {
+class OneCluster extends Checker {
   readonly stepsOf = ['cluster'];
-  private readonly view: View;
-  private readonly report: Reporter;
-  readonly parts: readonly ClusterMonitor[];
-  private readonly connectivity: Connectivity;
-  private readonly bound: number;
-  private readonly quorum: number;
-  private readonly history: BootstrapHistory;
-  private readonly byOperators = new OperatorBootstraps();
-  /** Whether the nodes bootstrap the cluster themselves. Otherwise, it exists from the start. */
-  private readonly isBootstrapping: boolean;
-  /**
-   * Whether the timeouts allow a stable leader. A bootstrap needs none, but only a leader can join the other
-   * nodes.
-   */
-  private readonly canHaveLeader: boolean;
+  private readonly bound = RETRY_INTERVALS * this.controller.retry.max + leaderReturnsWithin(this.context);
+  private readonly quorum = this.controller.bootstrapExpect;
+  private readonly history = new BootstrapHistory(this.quorum);
+  private readonly byOperators = this.use(new OperatorBootstraps());
   /** By id, in the order of their appearance: the clusters, each with the first node that belonged to it. */
   private readonly clusters = new Map<number, number>();
   /** The pairs `node/cluster` of each node and each cluster to which it has ever belonged. */
   private readonly memberships = new Set<string>();
-  private readonly waits: Waits;
   /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
   /** By node that was catching up at the last check: the end of its log then. */
   private readonly caughtUpTo = new Map<number, number>();
 
-  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity, this.byOperators];
-    this.waits = new Waits(view, report, this.connectivity);
-    this.isBootstrapping = controller.bootstrapExpect > 0;
-    this.canHaveLeader = areTimeoutsSufficient(context);
-    this.bound = RETRY_INTERVALS * controller.retry.max + leaderReturnsWithin(context);
-    this.quorum = controller.bootstrapExpect;
-    this.history = new BootstrapHistory(this.quorum);
-  }
-
   onConditions(): void {
-    if (this.isBootstrapping) this.waits.start(this.expectCluster(), 0);
+    if (this.quorum > 0) this.waits.start(this.expectCluster(), 0);
   }
 
-  /**
-   * Records the bootstraps. `isRequested` is called for its side effect: it remembers an
-   * operator's cluster while the request is still open.
-   */
-  onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
-    const now = bootstrapStateOf(after);
-    if (now === null || !('membership' in after)) return;
-    const was = bootstrapStateOf(before);
-    if (now === was) return;
-    this.history.record(after.membership.joining.incarnation, was, now);
-    if (now.decided !== null) this.byOperators.isRequested(node, now.decided);
+  onDurable(node: number, before: NodeDisk | undefined, after: NodeDisk): void {
+    const [was, is] = [bootstrapStateOf(before), bootstrapStateOf(after)];
+    if (is === null || is === was || !('membership' in after)) return;
+    this.history.record(after.membership.joining.incarnation, was, is);
+    // The call remembers an operator's cluster while the request is still open.
+    if (is.decided !== null) this.byOperators.isRequested(node, is.decided);
   }
 
-  onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
-    const now = asController(after);
-    const was = asController(before)?.cluster ?? 0;
-    if (now === undefined || now.cluster === was) return;
-    if (now.cluster === 0) {
-      this.left.add(node);
-      return;
-    }
+  onStep(node: number, before: NodeState | undefined, after: NodeState): void {
+    const [was, cluster] = [asController(before), asController(after)?.cluster];
+    const earlier = was?.cluster ?? 0;
+    if (cluster === undefined || cluster === earlier) return;
+    if (cluster === 0) return void this.left.add(node);
     this.report.exercise('one-cluster-id');
-    if (was !== 0) {
-      this.violate(node, 'has moved to another cluster without becoming blank', was, now.cluster);
-      return;
-    }
-    this.memberships.add(`${node}/${now.cluster}`);
-    if (this.clusters.has(now.cluster)) return;
-    if (this.clusters.size === 0 && this.isBootstrapping)
+    if (earlier !== 0)
+      return this.fail(node, 'has moved to another cluster without becoming blank', earlier, cluster);
+    this.memberships.add(`${node}/${cluster}`);
+    if (this.clusters.has(cluster)) return;
+    if (this.clusters.size === 0 && this.quorum > 0)
       this.report.measure('foundedMs', Math.round(this.view.now / 1000));
-    if (this.byOperators.has(now.cluster)) this.checkInit(node, asController(before), now.cluster);
-    else this.checkUnrequested(node, now.cluster);
-    this.clusters.set(now.cluster, node);
+    const isRequested = this.byOperators.has(cluster);
+    const known = isRequested && was !== undefined ? knownCluster(was) : 0;
+    if (!isRequested) this.checkUnrequested(node, cluster);
+    else if (known !== 0)
+      this.fail(node, 'bootstraps a cluster although it knows of another', known, cluster);
+    this.clusters.set(cluster, node);
   }
 
   /** Checks that clusters do not merge: the leader that a node learns of has belonged to the node's cluster. */
-  onNote(node: number, note: ClusterTypes['Note']): void {
+  onNote(node: number, note: Note): void {
     if (this.clusters.size < 2 || note.kind !== 'leader-known' || note.leader < 0) return;
     const { view } = this;
     const own = clusterOnDisk(node, view.durable(node));
     if (own === 0 || this.memberships.has(`${note.leader}/${own}`)) return;
     const theirs = clusterOnDisk(note.leader, view.durable(note.leader));
-    this.violate(node, `follows ${view.name(note.leader)}, the leader of another cluster`, own, theirs);
+    this.fail(node, `follows ${view.name(note.leader)}, the leader of another cluster`, own, theirs);
   }
 
-  /** Checks that a node knew of no cluster before the step in which it executed an operator's `init`. */
-  private checkInit(node: number, before: ControllerState | undefined, cluster: number): void {
-    const known = before === undefined ? 0 : knownCluster(before);
-    if (known !== 0) this.violate(node, 'bootstraps a cluster although it knows of another', known, cluster);
-  }
-
-  /**
-   * Checks a new cluster that no operator has requested. Nothing can prevent it if its quorum shares no disk with
-   * that of any earlier cluster.
-   */
+  /** Nothing can prevent a new cluster whose quorum shares no disk with that of any earlier cluster. */
   private checkUnrequested(node: number, cluster: number): void {
-    for (const [earlier, first] of this.clusters) {
-      if (this.history.wasBootstrappedSeparately(cluster, earlier, this.byOperators.has(earlier))) continue;
-      this.violate(node, `belongs to a different cluster than ${this.view.name(first)}`, earlier, cluster);
-      return;
-    }
+    for (const [earlier, first] of this.clusters)
+      if (!this.history.wasBootstrappedSeparately(cluster, earlier, this.byOperators.has(earlier)))
+        return this.fail(node, `belongs to a different cluster than ${this.name(first)}`, earlier, cluster);
   }
 
-  private violate(node: number, what: string, expected: number, seen: number): void {
-    const first = this.clusters.get(expected) ?? node;
-    this.report.violate('one-cluster-id', {
-      node,
-      others: first === node ? [] : [first],
-      message: `${this.view.name(node)} ${what}.`,
-      expected: `cluster ${String(expected)}`,
-      seen: `cluster ${String(seen)}`,
-    });
+  private fail(node: number, deed: string, due: number, seen: number): void {
+    const others = [this.clusters.get(due) ?? node];
+    this.blame('one-cluster-id', node, deed, { others, expected: `cluster ${due}`, seen: `cluster ${seen}` });
   }
 
-  /** Checks `forms` once nothing has changed, and no discovery service has responded wrongly, for the whole bound. */
   private *expectCluster(): Wait {
     const { view } = this;
     const changedAt = view.now;
@@ -201,93 +133,70 @@ class OneClusterMonitor implements ClusterMonitor {
       this.connectivity.heldSince('works', a, b, since),
     );
     this.checkBootstrapped(candidates, since);
-    if (this.clusters.size > 0 && !this.canHaveLeader) return 'done';
-    if (!this.connectivity.allWork(candidates.all, changedAt) || !candidates.isConnected(candidates.all))
-      return 'done';
-    let isCatchingUp = false;
+    // A bootstrap needs no stable leader, but only a leader can join the other nodes.
+    if (this.clusters.size > 0 && !areTimeoutsSufficient(this.context)) return 'done';
+    const { all } = candidates;
+    if (!this.connectivity.allWork(all, changedAt) || !candidates.isConnected(all)) return 'done';
     this.report.exercise('forms');
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      const state = asController(view.state(node));
-      if (state === undefined || state.raft.durable.removed || this.left.has(node)) continue;
-      if (state.cluster === 0 ? this.awaitsRemoval(node) : isMember(state.raft)) continue;
-      if (this.catchesUp(node, state)) {
-        isCatchingUp = true;
-        continue;
-      }
-      this.report.violate('forms', {
-        node,
-        message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFewHint()}`,
-        expected: 'a member of the cluster',
-        seen: state.cluster === 0 ? 'a blank node' : 'bound, and not a member',
-        since,
-      });
-      return 'done';
-    }
-    return isCatchingUp ? 'catching-up' : 'done';
+    const outsiders = all
+      .flatMap((node) => asController(view.state(node)) ?? [])
+      .filter((state) => this.mustJoin(state));
+    const stuck = outsiders.find((state) => !this.catchesUp(state));
+    if (stuck === undefined) return outsiders.length > 0 ? 'catching-up' : 'done';
+    const node = stuck.raft.fixed.self;
+    const hint =
+      this.clusters.size === 0 && all.length < this.quorum
+        ? ` Bootstrap waits for bootstrapExpect: ${this.quorum} controllers, and there are ${all.length}.`
+        : '';
+    const message = `${this.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${this.bound} µs.${hint}`;
+    const seen = stuck.cluster === 0 ? 'a blank node' : 'bound, and not a member';
+    this.violate('forms', node, { message, expected: 'a member of the cluster', seen, since });
+    return 'done';
+  }
+
+  /** Whether a node is no member, and nothing keeps it from becoming one. Only an operator may remove a member's lost disk. */
+  private mustJoin({ raft, cluster, membership }: ControllerState): boolean {
+    const node = raft.fixed.self;
+    if (raft.durable.removed || this.left.has(node)) return false;
+    if (cluster !== 0) return !isMember(raft);
+    const listed = this.leadersConfigurations().flatMap((each) => memberOf(each, node) ?? []);
+    return listed.every(
+      ({ incarnation }) => diskOf(incarnation) === membership.joining.target.durable.incarnation,
+    );
   }
 
   /**
    * Whether a node's log has grown since the last check, but still lacks a leader's configuration that has the node. It learns
    * of its membership only from the log, and the settings may allow only a few entries in each round trip.
    */
-  private catchesUp(node: number, { raft: { durable } }: ControllerState): boolean {
-    const { view, caughtUpTo } = this;
-    const hasGrown = lastIndexOf(durable.log) > (caughtUpTo.get(node) ?? 0);
-    caughtUpTo.set(node, lastIndexOf(durable.log));
-    return (
-      hasGrown &&
-      memberNodes(view).some((other) => {
-        const raft = asController(view.state(other))?.raft;
-        return (
-          raft?.role.kind === 'leader' &&
-          lastIndexOf(durable.log) < raft.configuration.index &&
-          memberOf(raft.configuration, node)?.incarnation === durable.incarnation
-        );
-      })
-    );
+  private catchesUp({ raft: { durable, fixed } }: ControllerState): boolean {
+    const last = lastIndexOf(durable.log);
+    const hasGrown = last > (this.caughtUpTo.get(fixed.self) ?? 0);
+    this.caughtUpTo.set(fixed.self, last);
+    const isAhead = (each: Configuration): boolean =>
+      last < each.index && hasMember(each, fixed.self, durable.incarnation);
+    return hasGrown && this.leadersConfigurations().some(isAhead);
   }
 
-  /** Whether a leader still has a blank node's lost disk as a member, which only an operator may remove. */
-  private awaitsRemoval(node: number): boolean {
-    const { view } = this;
-    const disk = (): number | undefined =>
-      asController(view.state(node))?.membership.joining.target.durable.incarnation;
-    return memberNodes(view).some((other) => {
-      const raft = asController(view.state(other))?.raft;
-      const member = raft?.role.kind === 'leader' ? memberOf(raft.configuration, node) : undefined;
-      return member !== undefined && diskOf(member.incarnation) !== disk();
-    });
+  private leadersConfigurations(): Configuration[] {
+    const states = memberNodes(this.view).map((node) => this.stateOf(node));
+    return states.flatMap((state) => (state?.role.kind === 'leader' ? [state.configuration] : []));
   }
 
   /** Checks that a cluster exists if enough nodes have been able to find and reach each other. */
   private checkBootstrapped(candidates: BootstrapCandidates, since: Micros): void {
-    const initialMembers = candidates.findQuorum();
-    if (initialMembers === null || !candidates.isConnected(initialMembers)) return;
+    const quorum = candidates.findQuorum();
+    if (quorum === null || !candidates.isConnected(quorum)) return;
     this.report.exercise('forms');
     if (this.clusters.size > 0) return;
-    const [node = -1] = initialMembers;
-    this.report.violate('forms', {
-      node,
-      others: initialMembers.slice(1),
-      message: `No cluster is bootstrapped, although ${String(initialMembers.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
-      expected: 'a cluster',
-      seen: 'blank nodes',
-      since,
-    });
-  }
-
-  /**
-   * Returns a hint for the violation message if there are too few controllers for a bootstrap, or an empty
-   * string.
-   */
-  private tooFewHint(): string {
-    const { view, quorum } = this;
-    const members = memberNodes(view).length;
-    return this.clusters.size === 0 && members < quorum
-      ? ` Bootstrap waits for bootstrapExpect: ${quorum} controllers, and there are ${members}.`
-      : '';
+    const [node = -1, ...others] = quorum;
+    const message = `No cluster is bootstrapped, although ${quorum.length} nodes have found and reached each other for ${this.bound} µs.`;
+    this.violate('forms', node, { others, message, expected: 'a cluster', seen: 'blank nodes', since });
   }
 }
+
+/** The properties that ensure that the nodes of a deployment form exactly one cluster (requirement S0.5). */
+export const oneCluster = familyOf('one-cluster', ONE_CLUSTER, OneCluster);
 
 /** Returns a cluster of which a blank controller knows from a bootstrap, discovery or gossip, or 0 for none. */
 function knownCluster({ membership: { bootstrap, discovery, gossip } }: ControllerState): number {

@@ -42,7 +42,7 @@ export const TIMES = DEFAULTS.controller.join;
 export class JoinFixture extends ControllerFixture {
   /** Creates the fixture. `learners` lists the nodes that are configured to join as learners. */
   constructor(learners: readonly number[] = []) {
-    super(joins({ ...documented, learners }, DEFAULTS.controller), 4);
+    super(joins({ ...documented, learners }), 4);
     for (const node of [0, 1, 2]) this.startController(node, 3);
     this.startBlank();
     this.makeLeader(LEADER);

@@ -2,64 +2,56 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { patched } from '../../../testing/patch.ts';
 import type { Patch } from '../../../testing/patch.ts';
-import { asLeader, context, follower, preparedDisk } from '../../testing/builders.ts';
-import { FakeWorld } from '../../testing/fake-world.ts';
-import { ContactTimes } from './contact-times.ts';
-import { EvictionQuota, MembershipTimes } from './departure.ts';
-import { EvictionDeadline } from './eviction-deadline.ts';
-import { LeaseTimes } from './lease-times.ts';
+import { asLeader, follower, preparedDisk } from '../../testing/builders.ts';
+import { Bench } from '../../testing/checker-cases.ts';
+import { EvictionMonitor } from './eviction.ts';
 
 const LEADER = asLeader(follower(0, preparedDisk(0)), [0, 1, 1], { quorumSentAt: 100 * SECOND });
 const SILENT = { id: 2, incarnation: 3, suffrage: 'voter' } as const;
 
 /** A leader that hears from ctrl2 in each second, and has to evict a member after 10 s of silence. */
 class Cluster {
-  readonly world = new FakeWorld(3);
-  readonly contacts = new ContactTimes(this.world);
-  readonly leases = new LeaseTimes(this.world);
-  readonly members = new MembershipTimes();
-  readonly quota = new EvictionQuota(10 * SECOND);
-  readonly deadline: EvictionDeadline;
+  readonly bench = new Bench();
+  readonly world = this.bench.world;
+  readonly monitor: EvictionMonitor;
 
   constructor(minimumVoters = 2) {
-    this.deadline = new EvictionDeadline(context, this.world, {
-      after: 10 * SECOND,
-      minimumVoters,
-    });
-    Object.assign(this.world.node(0), { up: true, state: LEADER });
-    for (const node of [1, 2]) this.contacts.onIncarnation(node, node + 1);
+    this.monitor = this.bench.checker(EvictionMonitor, { eviction: { after: 10 * SECOND, minimumVoters } });
+    this.world.node(0).state = LEADER;
+    for (const node of [1, 2]) this.monitor.contacts.recordIncarnation(node, node + 1);
   }
 
   /** Returns the second in which ctrl3 is overdue and the seconds of its silence, if something happens in second 14. */
-  overdue(happens: (cluster: Cluster) => unknown): number[] {
+  overdue(happens: (monitor: EvictionMonitor) => unknown): number[] {
+    const { bench, monitor } = this;
     for (let second = 0; second < 60; second += 1) {
       this.world.now = second * SECOND;
-      this.leases.update(0, LEADER);
-      this.contacts.onDeliver(1, 0, this.world.now);
-      if (second === 14) happens(this);
-      this.deadline.connectivity.onConditions();
-      const late = this.deadline.find(this.contacts, this.leases, this.members, this.quota);
-      if (late === null) continue;
-      expect(late.member).toEqual(SILENT);
-      return [second, late.silentFor / SECOND];
+      monitor.leases.update(0, LEADER);
+      monitor.contacts.recordDelivery(1, 0, this.world.now);
+      if (second === 14) happens(monitor);
+      bench.connectivity.onConditions();
+      bench.runUntil(second * SECOND);
+      const silence = /has not removed ctrl3, from which it has heard nothing for (\d+)/.exec(
+        bench.lines.join(),
+      )?.[1];
+      if (silence !== undefined) return [second, Number(silence) / SECOND];
     }
+    expect(bench.lines).toEqual([]);
     return [];
   }
 }
 
-const step =
-  (before: Patch, after: Patch) =>
-  ({ deadline }: Cluster) =>
-    deadline.onStep(0, patched(LEADER, before), patched(LEADER, after));
+const step = (before: Patch, after: Patch) => (monitor: EvictionMonitor) =>
+  monitor.onStep(0, patched(LEADER, before), patched(LEADER, after));
 const afterWipe =
   (...sentIn: number[]) =>
-  ({ contacts }: Cluster) => {
-    contacts.onStart(2, true);
-    for (const second of sentIn) contacts.onDeliver(2, 0, second * SECOND);
+  ({ contacts }: EvictionMonitor) => {
+    contacts.onStart(2, { kind: 'blank' });
+    for (const second of sentIn) contacts.recordDelivery(2, 0, second * SECOND);
   };
 
 // The leader has 5 s to act, and clock drift adds a little to the 10 s.
-it.each<[string, number[], (cluster: Cluster) => unknown]>([
+it.each<[string, number[], (monitor: EvictionMonitor) => unknown]>([
   ['an ordinary step', [16, 16], step({}, {})],
   ['a new configuration', [19, 19], step({}, { 'configuration.index': 1 })],
   ['the end of a transfer', [19, 19], step({ 'role.transfer': {} }, {})],
@@ -76,12 +68,8 @@ it.each<[string, number[], (cluster: Cluster) => unknown]>([
   ['its join', [30, 16], ({ members }) => members.recordMember(SILENT, 14 * SECOND)],
   ['a gap in the lease', [31, 16], ({ leases }) => leases.onStop(0)],
   ['a new term', [31, 16], ({ leases }) => leases.update(0, patched(LEADER, { 'durable.term': 0 }))],
-  [
-    'another eviction',
-    [35, 35],
-    ({ quota }) => quota.record({ leader: 0, member: SILENT, voters: 4, at: 14 * SECOND, local: 0 }),
-  ],
-  ['a pause of the leader', [], ({ world }) => (world.node(0).paused = true)],
+  ['another eviction', [34, 34], ({ quota }) => quota.record(14 * SECOND, 4)],
+  ['a pause of the leader', [], ({ view }) => Object.assign(view, { isPaused: () => true })],
 ])('finds a silent member overdue after %s: %j', (_, expected, happens) => {
   expect(new Cluster().overdue(happens)).toEqual(expected);
 });

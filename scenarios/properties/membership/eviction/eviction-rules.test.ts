@@ -22,8 +22,9 @@ testCases(
     at: 2 * SECOND,
     note: { kind: 'join-ended', node: 2, incarnation: 3 },
   },
-  (s, { world, report }) => {
-    const monitor = eviction(s.context, partial({ eviction: s.rule })).monitor(world, report, new Set());
+  (s, bench) => {
+    const { world } = bench;
+    const monitor = bench.monitor(eviction({ ...s.context, controller: partial({ eviction: s.rule }) }));
     monitor.onStep?.(0, undefined, s.before, null);
     monitor.onStep?.(2, undefined, s.ctrl3.state, null);
     monitor.onStart?.(2, { kind: 'durable', durable: imageOf(2) });

@@ -11,7 +11,7 @@ const TIMER = { kind: 'timer', timer: 0 } as const;
 class Cluster extends ControllerFixture {
   constructor(count = 5, minimumVoters = 3, after: number | null = 10 * SECOND) {
     const controller = { ...DEFAULTS.controller, eviction: { after, minimumVoters } };
-    super(eviction({ ...documented, controller }, controller), count);
+    super(eviction({ ...documented, controller }), count);
     this.startControllers().makeLeader(0);
   }
 

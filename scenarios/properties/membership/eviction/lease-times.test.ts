@@ -53,8 +53,8 @@ it.each<[[number, number, number][], number, number, number]>([
     18,
   ],
 ])('adds up the leases %j', (renewals, since, right, n) => {
-  const { world } = new Bench();
-  const leases = new LeaseTimes(world);
+  const bench = new Bench();
+  const [{ world }, leases] = [bench, bench.checker(LeaseTimes)];
   for (const [at, end, term] of renewals) {
     world.now = at * 1000;
     leases.update(
@@ -64,5 +64,5 @@ it.each<[[number, number, number][], number, number, number]>([
   }
   world.now = 20_000;
   expect(leases.sinceOf(0) / 1000).toEqual(since);
-  expect(leases.takeTotals()).toEqual({ right, n });
+  expect(leases.totals()).toEqual({ right, n });
 });

@@ -1,83 +1,61 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { MemberState, View } from '../../cluster.ts';
+import { Checker } from '../../checker.ts';
+import type { MemberState } from '../../cluster.ts';
 
-/**
- * Tracks, in true time, since when each leader has held a lease without interruption, and for how long any
- * leader has held one.
- */
-export class LeaseTimes {
-  private readonly view: View;
-  private readonly since: Micros[] = [];
-  private readonly end: Micros[] = [];
-  private readonly term: number[] = [];
-  /** The true time up to which lease time has been accumulated, or -1 before the first lease. */
-  private settledAt = -1;
+/** Tracks, in true time, since when each leader has held a lease without interruption, and for how long any leader has held one. */
+export class LeaseTimes extends Checker {
+  private readonly leases = new Map<number, { since: Micros; end: Micros; term: number }>();
+  /** The start of the first lease, and the time up to which `held` has been accumulated. Both are Infinity before it. */
+  private firstAt = Infinity;
+  private settledAt = Infinity;
   private held = 0;
-  private whole = 0;
-
-  constructor(view: View) {
-    this.view = view;
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      this.since.push(-1);
-      this.end.push(-1);
-      this.term.push(-1);
-    }
-  }
 
   /** Reads a node's lease from its new state. */
   update(node: number, state: MemberState): void {
     const local = leaseUntil(state);
-    if (local < 0 && (this.end[node] ?? -1) < 0) return;
+    if (local < 0) return this.onStop(node);
+    this.accumulate();
     const { now } = this.view;
-    const end = local < 0 ? -1 : this.view.trueTimeOf(node, local);
-    if (end === this.end[node] && this.term[node] === state.durable.term) return;
-    this.accumulate();
-    const valid = end > now;
-    if (valid && this.settledAt < 0) this.settledAt = now;
-    if (!valid) this.since[node] = -1;
-    else if (!this.holdsLease(node) || this.term[node] !== state.durable.term) this.since[node] = now;
-    this.end[node] = end;
-    this.term[node] = state.durable.term;
+    const [end, { term }] = [this.view.trueTimeOf(node, local), state.durable];
+    const earlier = this.leases.get(node);
+    const since = earlier?.term === term && earlier.end > now ? earlier.since : now;
+    this.leases.set(node, { since, end, term });
+    if (end > now && this.firstAt === Infinity) this.firstAt = this.settledAt = now;
   }
 
-  /** Ends the lease of a node that has stopped. */
   onStop(node: number): void {
-    this.accumulate();
-    this.since[node] = -1;
-    this.end[node] = -1;
+    if (this.leases.has(node)) this.accumulate();
+    this.leases.delete(node);
   }
 
-  /**
-   * Returns the true time since which the node has held a lease without interruption, or -1 if it holds none.
-   */
+  /** A change of a clock's rate moves the true time at which a lease ends. */
+  onConditions(): void {
+    for (let node = 0; node < this.view.nodeCount; node += 1) {
+      const state = this.stateOf(node);
+      if (state !== undefined) this.update(node, state);
+    }
+  }
+
+  /** Returns the true time since which the node has held a lease without interruption, or -1 if it holds none. */
   sinceOf(node: number): Micros {
-    return this.holdsLease(node) ? (this.since[node] ?? -1) : -1;
+    const lease = this.leases.get(node);
+    return lease !== undefined && lease.end > this.view.now ? lease.since : -1;
   }
 
-  /**
-   * Returns the milliseconds accumulated since the last call, and resets them. `n` is all time since the
-   * run's first lease, and `right` is the part in which some leader held a lease.
-   */
-  takeTotals(): { readonly right: number; readonly n: number } {
+  /** Returns the milliseconds since the run's first lease (`n`), and those in which some leader held one (`right`). */
+  totals(): { readonly right: number; readonly n: number } {
     this.accumulate();
-    const totals = { right: Math.round(this.held / 1000), n: Math.round(this.whole / 1000) };
-    this.held = 0;
-    this.whole = 0;
-    return totals;
-  }
-
-  private holdsLease(node: number): boolean {
-    return (this.end[node] ?? -1) > this.view.now;
+    const whole = Math.max(0, this.view.now - this.firstAt);
+    return { right: Math.round(this.held / 1000), n: Math.round(whole / 1000) };
   }
 
   private accumulate(): void {
     const { now } = this.view;
-    if (this.settledAt < 0 || now <= this.settledAt) return;
-    let latest = 0;
-    for (const end of this.end) if (end > latest) latest = end;
-    this.held += Math.max(0, Math.min(now, latest) - this.settledAt);
-    this.whole += now - this.settledAt;
+    if (now <= this.settledAt) return;
+    let latest = this.settledAt;
+    for (const { end } of this.leases.values()) latest = Math.max(latest, end);
+    this.held += Math.min(now, latest) - this.settledAt;
     this.settledAt = now;
   }
 }

@@ -1,5 +1,6 @@
-import { SILENT, partial, testCases } from '../../testing/checker-cases.ts';
+import { LEADING, SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 import { Replacement } from './replacement.ts';
+import { patched } from '../../../testing/patch.ts';
 
 testCases(
   'requires leases for 97 % of a replacement without other faults',
@@ -13,16 +14,17 @@ testCases(
     early: 'ctrl4',
     fault: { kind: 'crash', node: 'ctrl2' },
   },
-  (s, { world, report }) => {
-    const replacement = new Replacement(world, report, partial({ takeTotals: () => s.totals }));
+  (s, bench) => {
+    const [{ world }, replacement] = [bench, bench.checker(Replacement)];
+    replacement.leases = { totals: () => s.totals };
     replacement.onConditions();
     replacement.onFault(partial({ kind: 'crash', node: s.early }));
-    replacement.onConfiguration(partial(s.members));
+    replacement.onStep(0, LEADING, patched(LEADING, { 'configuration.members': s.members }));
     replacement.onFault(partial(s.fault));
     world.recoveryFrom = 0;
     replacement.onConditions();
     world.now = 1;
-    replacement.end();
+    replacement.onEnd();
   },
   [
     [

@@ -1,8 +1,6 @@
 import type { ControllerState, JoinRequest } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import {
   ENTRIES_FOR_CHANGE,
   ENTRIES_FOR_RESEND,
@@ -10,30 +8,29 @@ import {
   isLivenessChecked,
   leadersAreSteady,
 } from '../../bounds.ts';
+import { Checker } from '../../checker.ts';
 import type {
   ClusterContext,
   ClusterFamily,
-  ClusterMonitor,
   MemberState,
+  NodeState,
+  Note,
   Payload,
-  Reporter,
-  View,
+  Request,
+  Response,
 } from '../../cluster.ts';
-import { Connectivity } from '../../availability/connectivity.ts';
 import { isActiveAs, lastIndexOf } from '../../tracking/log-reading.ts';
 import { formatCommand } from '../operating/confirmations.ts';
 import { outcomeOfJoin, outcomeOfOperation } from './expected-outcome.ts';
 import type { Outcome } from './expected-outcome.ts';
-import { declared } from '../../declaration.ts';
+import { declared, eventually } from '../../declaration.ts';
 
 const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes' }, [
-  {
-    id: 'lone-request-succeeds',
-    sentence:
-      "While all members are connected and caught up, a join or an operator's request that overlaps with no other has the outcome that it would have on a single machine. An operator gets it within the time for ten entries.",
-    requirements: ['S0.3', 'S0.8', 'S2.7'],
-    kind: 'eventually',
-  },
+  eventually(
+    'lone-request-succeeds',
+    "While all members are connected and caught up, a join or an operator's request that overlaps with no other has the outcome that it would have on a single machine. An operator gets it within the time for ten entries.",
+    ['S0.3', 'S0.8', 'S2.7'],
+  ),
 ]);
 
 /** The time for a request with and without a change, in units of the time for one entry. */
@@ -54,32 +51,24 @@ const ENTRIES_WITHIN = {
  * Returns the family with the property that operators' requests succeed. The other properties allow a timeout or
  * a refusal at any time, so a controller that carried out no request would satisfy them.
  */
-export function loneRequests(
-  context: ClusterContext,
-  { join, operate }: ControllerLayerSettings,
-): ClusterFamily {
-  const entry = entryWithin(context);
-  const isChecked =
-    isLivenessChecked(context) &&
-    leadersAreSteady(context) &&
-    operate.leaderTimeout >= ENTRIES_FOR.change * entry;
-  const checksJoins = (['timeout', 'stepTimeout', 'bindTimeout', 'reservationTime'] as const).every(
-    (key) => join[key] >= ENTRIES_WITHIN[key] * entry,
-  );
+export function loneRequests(context: ClusterContext): ClusterFamily {
+  const hasTime =
+    (context.controller?.operate.leaderTimeout ?? 0) >= ENTRIES_FOR.change * entryWithin(context);
+  const isChecked = hasTime && isLivenessChecked(context) && leadersAreSteady(context);
   return {
     name: 'lone-requests',
     properties: LONE_REQUESTS,
-    monitor: (view, report) => (isChecked ? new LoneRequestMonitor(context, checksJoins, view, report) : {}),
+    monitor: (view, report) => (isChecked ? new LoneRequestMonitor(context, view, report) : {}),
   };
 }
 
-type Request = Extract<ClusterTypes['Request'], { readonly kind: 'join' | 'operate' }>;
+type Change = Extract<Request, { readonly kind: 'join' | 'operate' }>;
 
 /** A request that has met a healthy cluster, and has been alone so far. */
 interface LoneRequest {
   /** The id of an operator's request, or null if a blank node has requested its own join. */
   readonly id: number | null;
-  readonly body: Request;
+  readonly body: Change;
   readonly recipient: number;
   readonly expected: Outcome;
   readonly leader: number;
@@ -89,34 +78,24 @@ interface LoneRequest {
   readonly since: Micros;
 }
 
-/** Follows at most one request at a time, and drops it as soon as anything else happens to the cluster. */
-class LoneRequestMonitor implements ClusterMonitor {
+/**
+ * Checks lone-request-succeeds. It follows one request at a time, if that meets a healthy and idle cluster. The request is
+ * exempt as soon as another arrives, a connection is disturbed, the leader is overloaded, or an election occurs that it has
+ * not caused.
+ */
+class LoneRequestMonitor extends Checker {
   readonly stepsOf = ['raft'];
   readonly deliversOf = ['join-ask', 'operate-ask'];
-  readonly parts: readonly ClusterMonitor[];
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly connectivity: Connectivity;
-  private readonly checksJoins: boolean;
-  private isOnlyCluster: boolean;
-  private readonly entryTime: Micros;
-  private readonly retryInterval: Micros;
+  private readonly entryTime = entryWithin(this.context);
+  private readonly checksJoins = (
+    ['timeout', 'stepTimeout', 'bindTimeout', 'reservationTime'] as const
+  ).every((key) => this.controller.join[key] >= ENTRIES_WITHIN[key] * this.entryTime);
+  private isOnlyCluster = this.controller.bootstrapExpect === 0;
   private lone: LoneRequest | null = null;
   /** By node: the true time at which it has last received a join or an operator's request. */
   private readonly askedAt: Micros[] = [];
 
-  constructor(context: ClusterContext, checksJoins: boolean, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.checksJoins = checksJoins;
-    this.isOnlyCluster = context.controller?.bootstrapExpect === 0;
-    this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
-    this.entryTime = entryWithin(context);
-    this.retryInterval = context.controller?.operate.retryInterval ?? 0;
-  }
-
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+  onRequest(node: number, id: number, body: Request): void {
     if (body.kind === 'init') this.isOnlyCluster = false;
     if (body.kind === 'init' || body.kind === 'api-outage') this.lone = null;
     else if (body.kind === 'operate') this.lone = this.follow(node, id, body);
@@ -140,19 +119,15 @@ class LoneRequestMonitor implements ClusterMonitor {
   }
 
   /** No operator gets a response to a node's own join, but the leader logs its outcome. */
-  onNote(node: number, note: ClusterTypes['Note']): void {
+  onNote(node: number, note: Note): void {
     const { lone } = this;
     if (note.kind !== 'join-ended' || lone?.leader !== node || lone.id !== null) return;
     const { outcome, found } = note;
-    this.check(
-      lone,
-      node,
-      outcome === 'joined' ? 'changed' : outcome === 'repeated' ? 'unchanged' : outcome,
-      found,
-    );
+    const seen = outcome === 'joined' ? 'changed' : outcome === 'repeated' ? 'unchanged' : outcome;
+    this.check(lone, node, seen, found);
   }
 
-  onStep(node: number, _before: unknown, after: ClusterTypes['State']): void {
+  onStep(node: number, _before: unknown, after: NodeState): void {
     const { lone } = this;
     const raft = asController(after)?.raft;
     if (lone === null || raft === undefined || !lone.nodes.includes(node)) return;
@@ -161,7 +136,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     if (raft.durable.term > lastTerm || isOverloaded(raft)) this.lone = null;
   }
 
-  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+  onRespond(node: number, id: number, body: Response): void {
     const { lone } = this;
     if (lone?.id !== id || (body.kind !== 'joined' && body.kind !== 'operated')) return;
     const { outcome } = body;
@@ -182,8 +157,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     if (seen === lone.expected || (mayBeDone && seen === 'unchanged' && lone.expected === 'changed')) return;
     const request =
       lone.body.kind === 'join' ? `join ${view.name(lone.body.node)}` : formatCommand(lone.body.wish, view);
-    this.report.violate('lone-request-succeeds', {
-      node,
+    this.violate('lone-request-succeeds', node, {
       others: [lone.leader],
       message: `The request to ${request} gets ${seen} from ${view.name(node)}, although it is the only one and all members are connected.`,
       expected: lone.expected,
@@ -194,7 +168,7 @@ class LoneRequestMonitor implements ClusterMonitor {
   }
 
   /** Returns the request with its expected outcome, or null if the cluster is not healthy and idle. */
-  private follow(recipient: number, id: number | null, body: Request): LoneRequest | null {
+  private follow(recipient: number, id: number | null, body: Change): LoneRequest | null {
     const { view } = this;
     const leader = asController(view.state(recipient))?.raft.leader ?? -1;
     const state = leader < 0 ? undefined : asController(view.state(leader));
@@ -213,7 +187,8 @@ class LoneRequestMonitor implements ClusterMonitor {
     // The leader needs time to notice that the members are connected. A node that has just started can join.
     if (!this.areConnected(members, view.now - 2 * this.entryTime)) return null;
     const time =
-      ENTRIES_FOR[expected === 'changed' ? 'change' : 'none'] * this.entryTime + this.retryInterval;
+      ENTRIES_FOR[expected === 'changed' ? 'change' : 'none'] * this.entryTime +
+      this.controller.operate.retryInterval;
     const lone = { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now };
     // A node's own request may be a late duplicate, which the leader answers from its cache without logging it.
     if (id === null) return lone;
@@ -256,16 +231,8 @@ class LoneRequestMonitor implements ClusterMonitor {
   }
 }
 
-function isSameJoin(
-  request: Request,
-  { node, address, suffrage }: Omit<JoinRequest, 'kind' | 'tag'>,
-): boolean {
-  return (
-    request.kind === 'join' &&
-    request.node === node &&
-    request.address === address &&
-    request.suffrage === suffrage
-  );
+function isSameJoin(a: Change, b: Omit<JoinRequest, 'kind' | 'tag'>): boolean {
+  return a.kind === 'join' && a.node === b.node && a.address === b.address && a.suffrage === b.suffrage;
 }
 
 /** Whether the request makes the leader hand over: a transfer, or the loss of its own vote. */

@@ -1,115 +1,100 @@
 import { knownConfiguration } from '../../../../core/controller/index.ts';
-import type { OperatorOutcome, OperatorVerb } from '../../../../core/controller/index.ts';
+import type { OperatorVerb } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
 import { asController, diskOf } from '../../../nodes/raft-cluster/types.ts';
-import type { Configuration, Reporter, View } from '../../cluster.ts';
+import { Checker } from '../../checker.ts';
+import type { Configuration, Request, Response, View } from '../../cluster.ts';
+import type { Wait } from '../../time/waits.ts';
 import { Leaders } from '../../tracking/leaders.ts';
-
-type Done = Extract<OperatorOutcome, { kind: 'done' }>;
+import { describeMembers, memberOf } from '../../tracking/log-reading.ts';
+import { CommittedConfigurations } from './committed-configurations.ts';
 
 /** An operator's request that has no response yet, with the state of the cluster at its arrival. */
-export interface PendingOperation {
+interface Pending {
   readonly node: number;
   readonly verb: OperatorVerb;
-  /** The index of the latest committed configuration when the request arrived. */
-  readonly indexAtRequest: number;
-  /** The leader of the highest term when the request arrived, or -1. */
-  readonly leaderAtRequest: number;
-  /** The highest term that had had a leader when the request arrived, or -1. */
-  readonly termAtRequest: number;
+  /** The index of the latest committed configuration, and the highest term that had had a leader, or -1. */
+  readonly index: number;
+  readonly term: number;
 }
 
 /**
- * Checks that a confirmed operator request was really carried out: wish-is-committed, wish-is-visible and
- * transfer-moves-leadership.
+ * Checks that an operator's request gets a response within its timeout, unless the node goes down (wish-answered), and that
+ * a confirmed one was really carried out (wish-is-committed, wish-is-visible and transfer-moves-leadership). A node that is
+ * no member need not show the change.
  */
-export class ConfirmationCheck {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly configurations: CommittedConfigurations;
-  private readonly leaders: Leaders;
+export class Confirmations extends Checker {
+  private readonly committed = this.shared(CommittedConfigurations).byIndex;
+  private readonly leaders = this.use(Leaders.of(this.view));
+  private readonly pending = new Map<number, Pending>();
 
-  constructor(view: View, report: Reporter, configurations: CommittedConfigurations) {
-    this.view = view;
-    this.report = report;
-    this.configurations = configurations;
-    this.leaders = Leaders.of(view);
+  onRequest(node: number, id: number, body: Request): void {
+    if (body.kind !== 'operate') return;
+    const index = Math.max(-1, ...this.committed.keys());
+    this.pending.set(id, { node, verb: body.wish, index, term: this.leaders.highestTerm });
+    if (this.view.isMember(node)) this.waits.start(this.expectResponse(node, id, body.wish), id);
   }
 
-  /** Checks an operator's request that a controller has confirmed. */
-  onConfirmed(operation: PendingOperation, { index, unchanged }: Done): void {
-    if (operation.verb.verb === 'transfer-leadership')
-      this.checkTransfer(operation, operation.verb.to, unchanged);
-    else this.checkChange(operation, index);
+  onRespond(_node: number, id: number, body: Response): void {
+    const request = body.kind === 'operated' ? this.pending.get(id) : undefined;
+    if (body.kind !== 'operated' || request === undefined) return;
+    this.pending.delete(id);
+    this.waits.cancel(id);
+    this.report.exercise('wish-answered');
+    const [{ verb }, { outcome }] = [request, body];
+    const isTransfer = verb.verb === 'transfer-leadership';
+    // A refusal counts too, because a wrong node would have confirmed the request.
+    if (outcome.kind !== 'done')
+      this.report.exercise(isTransfer ? 'transfer-moves-leadership' : 'wish-is-committed');
+    else if (isTransfer) this.checkTransfer(request, verb.to, outcome.unchanged);
+    else this.checkChange(request, verb, outcome.index);
   }
 
-  /** Counts a refusal, because a wrong node would have confirmed the request. */
-  onRefused({ verb }: PendingOperation): void {
-    this.report.exercise(
-      verb.verb === 'transfer-leadership' ? 'transfer-moves-leadership' : 'wish-is-committed',
-    );
+  private *expectResponse(node: number, request: number, verb: OperatorVerb): Wait {
+    const [since, { timeout }] = [this.view.now, this.controller.operate];
+    yield* this.waits.untilActed(node, timeout);
+    const deed = `has not responded to an operator's request: ${formatCommand(verb, this.view)}`;
+    const expected = `a response within ${timeout} µs`;
+    this.blame('wish-answered', node, deed, { expected, seen: 'none', since, request });
   }
 
-  private checkChange(operation: PendingOperation, index: number): void {
-    const { node, verb, indexAtRequest } = operation;
-    const { view, configurations } = this;
+  private checkChange(request: Pending, verb: Extract<OperatorVerb, { node: number }>, index: number): void {
+    const { view } = this;
+    const format = (each: Configuration): string => `${describeMembers(each.members, view)} at ${each.index}`;
     this.report.exercise('wish-is-committed');
-    const configuration = configurations.at(index);
-    const expected = `a committed configuration at ${indexAtRequest} or later that shows: ${formatCommand(verb, view)}`;
-    if (configuration === undefined) {
-      this.violate('wish-is-committed', node, verb, expected, `none is committed at ${index}`);
-    } else if (index < indexAtRequest || !fulfils(verb, configuration)) {
-      this.violate('wish-is-committed', node, verb, expected, this.formatMembers(configuration));
-    }
-    const state = asController(view.state(node));
+    const configuration = this.committed.get(index);
+    const suffrage = verb.verb === 'remove' ? undefined : verb.suffrage;
+    const expected = `a committed configuration at ${request.index} or later that shows: ${formatCommand(verb, view)}`;
+    if (configuration === undefined)
+      this.fail('wish-is-committed', request, expected, `none is committed at ${index}`);
+    else if (index < request.index || memberOf(configuration, verb.node)?.suffrage !== suffrage)
+      this.fail('wish-is-committed', request, expected, format(configuration));
+    const state = asController(view.state(request.node));
     if (state === undefined || !isMember(state.raft) || state.raft.durable.removed) return;
     this.report.exercise('wish-is-visible');
     // In the middle of a step, the disk determines what the controller will show, even after a crash.
-    const disk = diskOf(view.durable(node));
-    const kept = Math.max(disk?.settled ?? 0, disk?.raft.snapshot.configuration.index ?? 0);
+    const disk = diskOf(view.durable(request.node));
     const shown = knownConfiguration(state);
-    if (Math.max(shown.index, kept) >= index) return;
-    const seen = this.formatMembers(shown);
-    this.violate('wish-is-visible', node, verb, `the configuration at ${index}, or a later one`, seen);
+    if (Math.max(shown.index, disk?.settled ?? 0, disk?.raft.snapshot.configuration.index ?? 0) < index)
+      this.fail('wish-is-visible', request, `the configuration at ${index}, or a later one`, format(shown));
   }
 
-  private checkTransfer(operation: PendingOperation, to: number | null, unchanged: boolean): void {
-    const { node, verb, leaderAtRequest, termAtRequest } = operation;
-    // A transfer without a target is complete if the leader that the controller first knew has already
-    // stepped down.
+  private checkTransfer(request: Pending, to: number | null, unchanged: boolean): void {
+    // A transfer without a target is complete if the leader that the controller first knew has already stepped down.
     if (to === null && unchanged) return;
     this.report.exercise('transfer-moves-leadership');
-    const since = [...this.leaders.terms].filter(([term]) => term > termAtRequest);
-    const has = to === null ? since.length > 0 : since.some(([, leader]) => leader === to);
-    if (has || (unchanged && to === leaderAtRequest)) return;
-    const expected = to === null ? 'another leader' : `${this.view.name(to)} as leader`;
-    const newLeaders = since.map(([term, leader]) => `${this.view.name(leader)} in term ${term}`).join(', ');
-    const seen = newLeaders === '' ? 'no new leader since the request' : newLeaders;
-    this.violate('transfer-moves-leadership', node, verb, expected, seen);
+    const { terms } = this.leaders;
+    const since = [...terms].filter(([term]) => term > request.term);
+    if (since.some(([, leader]) => to === null || leader === to)) return;
+    if (unchanged && to === terms.get(request.term)) return;
+    const expected = to === null ? 'another leader' : `${this.name(to)} as leader`;
+    const seen = since.map(([term, leader]) => `${this.name(leader)} in term ${term}`).join(', ');
+    this.fail('transfer-moves-leadership', request, expected, seen || 'no new leader since the request');
   }
 
-  private formatMembers({ index, members }: Configuration): string {
-    const names = members.map(({ id, suffrage }) => {
-      return suffrage === 'voter' ? this.view.name(id) : `${this.view.name(id)} (${suffrage})`;
-    });
-    return `${names.join(' ')} at ${index}`;
-  }
-
-  private violate(property: string, node: number, verb: OperatorVerb, expected: string, seen: string): void {
-    const name = this.view.name(node);
-    const message = `${name} confirms a request that was not executed: ${formatCommand(verb, this.view)}.`;
-    this.report.violate(property, { node, message, expected, seen });
-  }
-}
-
-function fulfils(verb: OperatorVerb, { members }: Configuration): boolean {
-  switch (verb.verb) {
-    case 'remove':
-      return !members.some(({ id }) => id === verb.node);
-    case 'set-suffrage':
-      return members.some(({ id, suffrage }) => id === verb.node && suffrage === verb.suffrage);
-    case 'transfer-leadership':
-      return true;
+  private fail(property: string, { node, verb }: Pending, expected: string, seen: string): void {
+    const deed = `confirms a request that was not executed: ${formatCommand(verb, this.view)}`;
+    this.blame(property, node, deed, { expected, seen });
   }
 }
 
@@ -122,31 +107,5 @@ export function formatCommand(verb: OperatorVerb, view: View): string {
       return `make ${view.name(verb.node)} a ${verb.suffrage}`;
     case 'transfer-leadership':
       return verb.to === null ? 'transfer leadership' : `transfer leadership to ${view.name(verb.to)}`;
-  }
-}
-
-/**
- * Records every committed configuration of a run: those that controllers start with, and each one that a node
- * logs as committed. States alone would miss some, because a step can commit several. The list grows only
- * with the number of changes.
- */
-export class CommittedConfigurations {
-  private readonly configurations: Configuration[] = [];
-
-  /** The index of the latest committed configuration, or -1 before the first. */
-  latest = -1;
-
-  /** Records a committed configuration. Returns whether it was new. */
-  record(configuration: Configuration): boolean {
-    const { index, members } = configuration;
-    if (members.length === 0 || this.at(index) !== undefined) return false;
-    this.configurations.push(configuration);
-    this.latest = Math.max(this.latest, index);
-    return true;
-  }
-
-  /** Returns the committed configuration at exactly this index, or undefined. */
-  at(index: number): Configuration | undefined {
-    return index > this.latest ? undefined : this.configurations.find((each) => each.index === index);
   }
 }

@@ -13,7 +13,7 @@ const remove: OperatorVerb = { verb: 'remove', node: 2 };
 /** Three controllers, of which the first leads and receives the operator's requests. */
 class OperatingFixture extends ControllerFixture {
   constructor() {
-    super(operating(documented, DEFAULTS.controller));
+    super(operating(documented));
     this.startControllers().makeLeader(0);
   }
 

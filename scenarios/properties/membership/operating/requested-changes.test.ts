@@ -1,6 +1,5 @@
 import { SECOND } from '../../../../sim/index.ts';
 import { patched } from '../../../testing/patch.ts';
-import { OperatorRequests } from '../../tracking/operator-requests.ts';
 import { voters } from '../../testing/builders.ts';
 import { LEADING, SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 import { operating } from './operating.ts';
@@ -21,10 +20,11 @@ testCases(
     code: 'NOT_MEMBER',
   },
   (s, bench) => {
-    const monitor = bench.monitor(operating(s.context, partial({ operate: { timeout: SECOND } })));
+    const monitor = bench.monitor(
+      operating({ ...s.context, controller: partial({ operate: { timeout: SECOND } }) }),
+    );
     for (const id of s.requests)
-      for (const each of [monitor, OperatorRequests.of(bench.world)])
-        each.onRequest?.(0, id, partial({ kind: 'operate', wish: s.wish }), -1, 0);
+      monitor.onRequest?.(0, id, partial({ kind: 'operate', wish: s.wish }), -1, 0);
     monitor.onNote?.(0, partial(s.note));
     monitor.onStep?.(s.leader, partial({ raft: s.before }), partial({ raft: s.after }), null);
     monitor.onNote?.(

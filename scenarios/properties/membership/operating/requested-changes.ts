@@ -1,133 +1,105 @@
-import type { OperatorOutcome } from '../../../../core/controller/index.ts';
-import type { Configuration, Member, MemberState, Reporter, View } from '../../cluster.ts';
-import { sameMembers } from '../../tracking/log-reading.ts';
-import { isDefiniteRefusal } from '../../tracking/operator-requests.ts';
-import type { MemberChange, OperatorRequest, OperatorRequests } from '../../tracking/operator-requests.ts';
+import { Checker } from '../../checker.ts';
+import type { Configuration, Member, NodeState, Response } from '../../cluster.ts';
+import { memberOf, sameMembers } from '../../tracking/log-reading.ts';
+import { OperatorRequests, isDefiniteRefusal } from '../../tracking/operator-requests.ts';
+import type { MemberChange } from '../../tracking/operator-requests.ts';
+import { AnnouncedRemovals, appendedIn } from '../appended.ts';
+import { CommittedConfigurations } from './committed-configurations.ts';
 
-/** A membership change that a leader has appended, with the requests that justify it. */
-interface AppendedChange {
+/** A membership change that a leader has appended at an operator's request. */
+interface RequestedChange {
   readonly leader: number;
   readonly configuration: Configuration;
   readonly target: number;
   readonly change: MemberChange;
-  readonly explainedBy: Set<number>;
-  /** Whether every request that justified the change has been definitely refused. */
-  isRefused: boolean;
-  isCommitted: boolean;
+  /** The requests that justify it, apart from those that have been definitely refused. */
+  readonly requests: Set<number>;
 }
 
 /**
- * Checks suffrage-is-asked-for and refused-wish-changes-nothing by matching leaders' configuration changes
- * with operators' requests.
+ * Matches the changes in leaders' configurations with operators' requests. A promotion or demotion needs one
+ * (suffrage-is-asked-for), and no change is committed whose requests were all definitely refused
+ * (refused-wish-changes-nothing). A removal that the leader has announced for a reason of its own is exempt.
  */
-export class RequestedChanges {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly requests: OperatorRequests;
-  /** Every change that a request has justified. The list grows with the number of such changes. */
-  private readonly changes: AppendedChange[] = [];
-  /** The members, as `node/incarnation`, that a leader removes without a request. */
-  private readonly automaticRemovals = new Set<string>();
+export class RequestedChanges extends Checker {
+  readonly stepsOf = ['raft'];
+  private readonly committed = this.shared(CommittedConfigurations).byIndex;
+  private readonly requests = this.use(OperatorRequests.of(this.view));
+  private readonly announced = this.use(new AnnouncedRemovals());
+  private readonly changes: RequestedChange[] = [];
+  /** The changes whose requests were all refused, and that have not been committed. */
+  private readonly refused = new Set<RequestedChange>();
 
-  constructor(view: View, report: Reporter, requests: OperatorRequests) {
-    this.view = view;
-    this.report = report;
-    this.requests = requests;
-  }
-
-  /** Records that a leader has logged that it removes this member without a request. */
-  onAutomaticRemoval(node: number, incarnation: number): void {
-    this.automaticRemovals.add(`${node}/${incarnation}`);
-  }
-
-  /** Matches the changes in a configuration that a leader has appended with the pending requests. */
-  onAppend(leader: number, was: MemberState, now: MemberState): void {
-    const { configuration } = now;
+  onStep(leader: number, before: NodeState | undefined, after: NodeState): void {
+    this.checkRefused();
+    const appended = appendedIn(before, after);
+    if (appended === null) return;
+    const { configuration, durable } = appended.is;
+    // A deposed leader can append at an index at which its successor has already committed an equal configuration.
+    const isSuperseded =
+      (this.committed.get(configuration.index) ?? configuration).members !== configuration.members;
     // From now on, a leader could promote the learner without a request.
     if (configuration.members.some(({ suffrage }) => suffrage === 'learner'))
       this.report.exercise('suffrage-is-asked-for');
-    for (const member of was.configuration.members) {
-      const change = changeOf(member, configuration.members);
-      if (change === undefined) continue;
-      if (change === 'removed' && this.automaticRemovals.has(`${member.id}/${member.incarnation}`)) continue;
-      const requests = this.requests.requestsFor(member.id, change, now.durable.term);
-      if (change !== 'removed') this.checkRequested(leader, member, change, requests);
-      if (requests.length === 0) continue;
-      const explainedBy = new Set(requests.map(({ request }) => request));
-      const { id: target } = member;
-      this.changes.push({
+    for (const member of appended.was.configuration.members) {
+      const [target, change] = [member.id, changeOf(member, configuration)];
+      if (change === undefined || (change === 'removed' && this.announced.has(member))) continue;
+      const requests = new Set(
+        this.requests.requestsFor(target, change, durable.term).map(({ request }) => request),
+      );
+      if (requests.size > 0 && !isSuperseded)
+        this.changes.push({ leader, configuration, target, change, requests });
+      if (change === 'removed') continue;
+      this.report.exercise('suffrage-is-asked-for');
+      if (requests.size > 0) continue;
+      const name = this.name(target);
+      const detail = { others: [target], expected: `${name} stays a ${member.suffrage}`, seen: change };
+      this.blame(
+        'suffrage-is-asked-for',
         leader,
-        configuration,
-        target,
-        change,
-        explainedBy,
-        isRefused: false,
-        isCommitted: false,
+        `changes the suffrage of ${name} without a request`,
+        detail,
+      );
+    }
+  }
+
+  onRespond(_node: number, id: number, body: Response): void {
+    if (body.kind !== 'operated') return;
+    const isRefused = isDefiniteRefusal(body.outcome);
+    if (isRefused || this.changes.some(({ requests }) => requests.has(id)))
+      this.report.exercise('refused-wish-changes-nothing');
+    if (!isRefused) return;
+    // Another request may justify the change, whatever its outcome.
+    for (const each of this.changes)
+      if (each.requests.delete(id) && each.requests.size === 0) this.refused.add(each);
+    this.checkRefused();
+  }
+
+  onNote(): void {
+    this.checkRefused();
+  }
+
+  private checkRefused(): void {
+    for (const each of this.refused) {
+      const { leader, target, change, configuration } = each;
+      if (!sameMembers(configuration.members, this.committed.get(configuration.index)?.members ?? []))
+        continue;
+      this.refused.delete(each);
+      const name = this.name(target);
+      this.violate('refused-wish-changes-nothing', leader, {
+        others: target === leader ? [] : [target],
+        message: `${name} is ${change} by an operator's request that was definitely refused.`,
+        expected: 'an unchanged configuration, or a response that leaves the outcome open',
+        seen: `${name} ${change} by the configuration at ${configuration.index}, which is committed`,
       });
     }
   }
-
-  private checkRequested(
-    leader: number,
-    { id, suffrage }: Member,
-    change: MemberChange,
-    requests: readonly OperatorRequest[],
-  ): void {
-    this.report.exercise('suffrage-is-asked-for');
-    if (requests.length > 0) return;
-    const name = this.view.name(id);
-    this.report.violate('suffrage-is-asked-for', {
-      node: leader,
-      others: id === leader ? [] : [id],
-      message: `${this.view.name(leader)} changes the suffrage of ${name} without a request.`,
-      expected: `${name} stays a ${suffrage}`,
-      seen: change,
-    });
-  }
-
-  /** Checks the changes that a request has justified, if its outcome is a definite refusal. */
-  onResponse(request: number, outcome: OperatorOutcome): void {
-    const isRefused = isDefiniteRefusal(outcome);
-    if (isRefused || this.changes.some(({ explainedBy }) => explainedBy.has(request)))
-      this.report.exercise('refused-wish-changes-nothing');
-    if (!isRefused) return;
-    for (const each of this.changes) {
-      // Another request may justify the change, whatever its outcome.
-      if (!each.explainedBy.delete(request) || each.explainedBy.size > 0) continue;
-      each.isRefused = true;
-      if (each.isCommitted) this.violate(each);
-    }
-  }
-
-  /** Checks that a committed configuration contains no change whose requests were all refused. */
-  onCommit({ index, members }: Configuration): void {
-    for (const each of this.changes) {
-      const { configuration } = each;
-      if (configuration.index !== index || !sameMembers(configuration.members, members)) continue;
-      each.isCommitted = true;
-      if (each.isRefused) this.violate(each);
-    }
-  }
-
-  private violate({ leader, target, change, configuration }: AppendedChange): void {
-    const name = this.view.name(target);
-    this.report.violate('refused-wish-changes-nothing', {
-      node: leader,
-      others: target === leader ? [] : [target],
-      message: `${name} is ${change} by an operator's request that was definitely refused.`,
-      expected: 'an unchanged configuration, or a response that leaves the outcome open',
-      seen: `${name} ${change} by the configuration at ${configuration.index}, which is committed`,
-    });
-  }
 }
 
-/**
- * Returns how a configuration changes a member, or undefined if that needs no request. A staging member is
- * promoted automatically.
- */
-function changeOf(member: Member, after: readonly Member[]): MemberChange | undefined {
-  const now = after.find(({ id, incarnation }) => id === member.id && incarnation === member.incarnation);
-  if (now === undefined) return 'removed';
+/** Returns how a configuration changes a member, or undefined if that needs no request, as for a staging member's promotion. */
+function changeOf(member: Member, after: Configuration): MemberChange | undefined {
+  const now = memberOf(after, member.id);
+  if (now?.incarnation !== member.incarnation) return 'removed';
   if (now.suffrage === member.suffrage) return undefined;
   if (now.suffrage === 'learner') return 'demoted';
   return member.suffrage === 'learner' ? 'promoted' : undefined;

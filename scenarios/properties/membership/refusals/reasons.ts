@@ -1,8 +1,9 @@
 import type { MembershipNote, OperateRequest } from '../../../../core/controller/index.ts';
 import { hasTicket, isInitialIncarnation } from '../../../../core/controller/joining/incarnation.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
 import { entryWithin } from '../../bounds.ts';
+import type { Member, View } from '../../cluster.ts';
 import { joinStateOf } from '../../tracking/disk-state.ts';
 import { isActiveAs, votersIn } from '../../tracking/log-reading.ts';
 import type { DiskFacts, RefusalRecord } from './refusal-record.ts';
@@ -41,25 +42,18 @@ export function joinReasons(
   if (outcome === 'ALREADY_INITIALIZED')
     return [['cluster data on its disk', had((disk) => disk.isInitialized)]];
   if (outcome === 'CHANGE_IN_PROGRESS') return [[OCCUPIED, record.wasOccupied(leader, from)]];
-  if (outcome === 'JOIN_IN_PROGRESS')
-    return [
-      [
-        'a reservation for another cluster',
-        had(({ reservation }) => (reservation?.cluster ?? cluster) !== cluster),
-      ],
-    ];
+  const isForOther = ({ reservation }: DiskFacts): boolean => (reservation?.cluster ?? cluster) !== cluster;
+  if (outcome === 'JOIN_IN_PROGRESS') return [['a reservation for another cluster', had(isForOther)]];
+  const isDisturbed = !view.isMember(node) || record.wasDisturbed(leader, node, from);
   if (outcome === 'UNREACHABLE')
     return [
-      [
-        'a fault of either node or of their links',
-        !view.isMember(node) || record.wasDisturbed(leader, node, from),
-      ],
+      ['a fault of either node or of their links', isDisturbed],
       ['an outage of its API', (record.apiDownUntil.get(node) ?? -Infinity) >= fromAtNode],
-      ['too short a step timeout', (context.controller?.join.stepTimeout ?? 0) <= entryWithin(context)],
+      ['too short a step timeout', record.controller.join.stepTimeout <= entryWithin(context)],
       ["a later leader's reservation", had(({ reservation }) => (reservation?.join ?? join) > join)],
     ];
   if (outcome !== 'TOPOLOGY_CONFLICT') return [];
-  const members = asMember(view.state(leader))?.configuration.members ?? [];
+  const members = record.stateOf(leader)?.configuration.members ?? [];
   return [
     ['a member with its id', members.some(({ id }) => id === node)],
     wrongAddress,
@@ -70,24 +64,18 @@ export function joinReasons(
   ];
 }
 
-/** Returns whether a member other than `node` has been added, and the log does not yet record that it has started. */
-export function hasUnboundMember({ view }: RefusalRecord, leader: number, node: number): boolean {
-  const raft = asController(view.state(leader))?.raft;
-  return (raft?.configuration.members ?? []).some(
-    ({ id, incarnation, suffrage }) =>
-      id !== node &&
-      suffrage !== 'voter' &&
-      !isInitialIncarnation(incarnation) &&
-      raft?.replica.machine.bound[id]?.incarnation !== incarnation,
+/** Returns whether a leader has begun a join, or has added a member other than `node` whose start the log does not record yet. */
+export function hasUnfinishedJoin(view: View, leader: number, node: number): boolean {
+  const state = asController(view.state(leader));
+  if (state === undefined) return false;
+  // The first check may not have left yet: a step that commits a configuration holds back its messages, but not its log lines.
+  if (state.membership.joining.leading.job?.step === 'network') return true;
+  const { configuration, replica } = state.raft;
+  const isUnbound = ({ id, incarnation }: Member): boolean =>
+    !isInitialIncarnation(incarnation) && replica.machine.bound[id]?.incarnation !== incarnation;
+  return configuration.members.some(
+    (each) => each.id !== node && each.suffrage !== 'voter' && isUnbound(each),
   );
-}
-
-/**
- * Returns whether a leader has begun a join whose first check may not have left yet. A step that commits a configuration
- * holds back its messages, but not its log lines.
- */
-export function isStartingJoin({ view }: RefusalRecord, leader: number): boolean {
-  return asController(view.state(leader))?.membership.joining.leading.job?.step === 'network';
 }
 
 /** Returns the reasons for which a leader may refuse a removal, a change of suffrage or a transfer. */
@@ -98,13 +86,12 @@ export function operatorReasons(
   code: string,
 ): Reasons {
   const { view, context } = record;
-  const members = asMember(view.state(leader))?.configuration.members ?? [];
+  const members = record.stateOf(leader)?.configuration.members ?? [];
   const isTransfer = request.verb === 'transfer-leadership';
   const target = isTransfer ? request.to : request.node;
   const suffrage = members.find(({ id }) => id === target)?.suffrage;
   // The leader retries until its timeout, and judges its peers by their responses within a lease.
-  const recently =
-    view.now - (context.controller?.operate.leaderTimeout ?? 0) - context.options.leaderLeaseTimeout;
+  const recently = view.now - record.controller.operate.leaderTimeout - context.options.leaderLeaseTimeout;
   // A pause or a slow disk can delay the refusal for any time.
   const from = record.wasDisturbed(leader, leader, recently) ? 0 : recently;
   const noMember = ['a node that is no member', target !== null && suffrage === undefined] as const;
@@ -120,22 +107,16 @@ export function operatorReasons(
     case 'CHANGE_IN_PROGRESS':
     case 'TRANSFER_FAILED':
       return [[OCCUPIED, record.wasOccupied(leader, from)]];
-    case 'NOT_CAUGHT_UP':
+    case 'NOT_CAUGHT_UP': {
+      const wasStaging = request.verb === 'set-suffrage' && record.wasStaging(request.node, from);
+      const isSilent = (each: Member): boolean =>
+        record.wasDisturbed(leader, each.id, from) || !isActiveAs(record.stateOf(each.id), each);
       return [
-        [
-          'a member that is catching up',
-          suffrage === 'staging' ||
-            (request.verb === 'set-suffrage' && record.wasStaging(request.node, from)),
-        ],
+        ['a member that is catching up', suffrage === 'staging' || wasStaging],
         [OCCUPIED, record.wasOccupied(leader, from)],
-        [
-          'a member that cannot respond',
-          members.some(
-            (each) =>
-              record.wasDisturbed(leader, each.id, from) || !isActiveAs(asMember(view.state(each.id)), each),
-          ),
-        ],
+        ['a member that cannot respond', members.some(isSilent)],
       ];
+    }
     default:
       return [];
   }

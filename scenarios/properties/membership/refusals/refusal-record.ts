@@ -3,14 +3,10 @@ import type { Micros } from '../../../../sim/index.ts';
 import { addressIn } from '../../../nodes/raft-cluster/system.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
 import { asController, asMember, diskOf } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady } from '../../bounds.ts';
-import type { ClusterContext, ClusterMonitor, MemberState, View } from '../../cluster.ts';
+import { Checker } from '../../checker.ts';
+import type { MemberState, NodeState, Request } from '../../cluster.ts';
 import { clusterDataOf } from '../../observer/inspection.ts';
-import { Connectivity } from '../../availability/connectivity.ts';
-
-type State = ClusterTypes['State'];
-type Request = ClusterTypes['Request'];
 
 /** What a disk holds from the true time `since` on, as far as a refusal can refer to it. */
 export interface DiskFacts {
@@ -22,18 +18,14 @@ export interface DiskFacts {
 }
 
 /** The history of disks, links, requests and leaders against which the reasons of refusals are checked. */
-export class RefusalRecord implements ClusterMonitor {
+export class RefusalRecord extends Checker {
   readonly stepsOf = ['raft'];
-  readonly parts: readonly ClusterMonitor[];
-  readonly view: View;
-  readonly context: ClusterContext;
   /** The clusters that any disk has named so far. */
   readonly clusters = new Set<number>();
   /** The nodes that an operator has asked to join at an address that is not theirs. */
   readonly misaddressed = new Set<number>();
   /** By node: the local time at which the last outage of its API ends. */
   readonly apiDownUntil = new Map<number, Micros>();
-  private readonly connectivity: Connectivity;
   private readonly disks = new Map<number, DiskFacts[]>();
   /** By node: its version and deployment. */
   private readonly settings = new Map<number, string>();
@@ -41,13 +33,6 @@ export class RefusalRecord implements ClusterMonitor {
   private readonly occupiedAt: Micros[] = [];
   /** By member: the true time at which a leader last replaced a configuration in which it was catching up. */
   private readonly stagingUntil: Micros[] = [];
-
-  constructor(context: ClusterContext, view: View) {
-    this.view = view;
-    this.context = context;
-    this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
-  }
 
   onStart(node: number): void {
     this.onDurable(node);
@@ -59,20 +44,15 @@ export class RefusalRecord implements ClusterMonitor {
     const isInitialized = data !== null;
     const isBootstrapping = founding?.decided === null && founding.promised.round > 0;
     const reservation = joining?.reservation ?? null;
-    const history = this.disks.get(node) ?? [];
+    const history = this.disks.getOrInsertComputed(node, () => []);
     const last = history.at(-1);
-    if (
-      last?.isInitialized === isInitialized &&
-      last.isBootstrapping === isBootstrapping &&
-      last.reservation === reservation
-    )
-      return;
+    const hasSameStage = last?.isInitialized === isInitialized && last.isBootstrapping === isBootstrapping;
+    if (hasSameStage && last.reservation === reservation) return;
     if (data !== null && this.view.isMember(node)) this.clusters.add(data.cluster);
     history.push({ since: this.view.now, isInitialized, isBootstrapping, reservation });
-    this.disks.set(node, history);
   }
 
-  onStep(node: number, before: State | undefined, after: State): void {
+  onStep(node: number, before: NodeState | undefined, after: NodeState): void {
     const started = before === undefined ? asController(after)?.fixed.settings : undefined;
     if (started !== undefined) this.settings.set(node, `${started.version} ${started.discovery.deployment}`);
     if (isOccupied(asMember(before)) || isOccupied(asMember(after))) this.occupiedAt[node] = this.view.now;
@@ -105,7 +85,7 @@ export class RefusalRecord implements ClusterMonitor {
 
   /** Returns whether the node has had a transfer, an uncommitted change or a full queue since the true time `from`. */
   wasOccupied(node: number, from: Micros): boolean {
-    return (this.occupiedAt[node] ?? -Infinity) >= from || isOccupied(asMember(this.view.state(node)));
+    return (this.occupiedAt[node] ?? -Infinity) >= from || isOccupied(this.stateOf(node));
   }
 
   /** Returns whether a member that may no longer be catching up has done so since the true time `from`. */

@@ -1,24 +1,11 @@
 import { limitOf } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type {
-  ClusterContext,
-  ClusterFamily,
-  ClusterMonitor,
-  Payload,
-  Reporter,
-  View,
-} from '../../cluster.ts';
-import { declared } from '../../declaration.ts';
-import {
-  OCCUPIED,
-  hasUnboundMember,
-  initReasons,
-  isStartingJoin,
-  joinReasons,
-  operatorReasons,
-} from './reasons.ts';
+import { Checker, familyOf } from '../../checker.ts';
+import type { Note, Payload, Request, Response } from '../../cluster.ts';
+import { always, declared } from '../../declaration.ts';
+import { isVague } from '../../reporting/outputs/output-record.ts';
+import { OCCUPIED, hasUnfinishedJoin, initReasons, joinReasons, operatorReasons } from './reasons.ts';
 import type { JoinEnd, Reasons, StartedJoin } from './reasons.ts';
 import { RefusalRecord } from './refusal-record.ts';
 
@@ -30,47 +17,27 @@ const REFUSALS = declared({ tier: 'guarantee', subject: 'cluster' }, [
     requirements: ['S2.6'],
     kind: 'always',
   },
-  {
-    id: 'refusals-are-true',
-    sentence:
-      'An init, a removal, a change of suffrage or a transfer is refused, and a client is told BUSY, only for a reason that is true, or was true while the request waited.',
-    requirements: ['S0.3'],
-    kind: 'always',
-  },
+  always(
+    'refusals-are-true',
+    'An init, a removal, a change of suffrage or a transfer is refused, and a client is told BUSY, only for a reason that is true, or was true while the request waited.',
+    ['S0.3'],
+  ),
 ]);
-
-/** These codes refuse nothing: they say that the outcome is unknown. */
-const UNKNOWN_OUTCOMES: readonly string[] = ['TIMEOUT', 'NO_LEADER'];
 
 const FULL_QUEUE = 'too many requests at this controller';
 
-/** Returns the family of properties that compare the reason of each refusal with the simulator's record. */
-export function refusals(context: ClusterContext): ClusterFamily {
-  return {
-    name: 'refusals',
-    properties: REFUSALS,
-    monitor: (view, report) => new RefusalMonitor(new RefusalRecord(context, view), report),
-  };
-}
-
-/** Checks a refusal where it is decided. A leader's are taken from its log, which also has the joins that nodes request themselves. */
-class RefusalMonitor implements ClusterMonitor {
+/**
+ * Checks that a refusal has a reason that the simulator's record shows to be true (`reasons.ts`). A timeout is exempt, because
+ * it refuses nothing. A leader's refusals are taken from its log, which also has the joins that nodes request themselves.
+ */
+class RefusalMonitor extends Checker {
   readonly sendsOf = ['join-check'];
-  readonly parts: readonly ClusterMonitor[];
-  private readonly record: RefusalRecord;
-  private readonly view: View;
-  private readonly report: Reporter;
+  private readonly record = this.shared(RefusalRecord);
+  private readonly maxPending = limitOf('forwardedRequests', this.controller);
   /** By leader: its join in progress. */
   private readonly joins = new Map<number, StartedJoin>();
   /** By controller and request id: the true time and the event in which a request without a response has arrived. */
   private readonly open = new Map<number, Map<number, { readonly at: Micros; readonly event: number }>>();
-
-  constructor(record: RefusalRecord, report: Reporter) {
-    this.record = record;
-    this.view = record.view;
-    this.report = report;
-    this.parts = [record];
-  }
 
   onStart(node: number): void {
     this.joins.delete(node);
@@ -82,82 +49,60 @@ class RefusalMonitor implements ClusterMonitor {
       this.joins.set(leader, this.startingNow(payload.join, node));
   }
 
-  onNote(node: number, note: ClusterTypes['Note']): void {
+  onNote(node: number, note: Note): void {
     if (note.kind === 'leadership-gained') this.joins.delete(node);
     else if (note.kind === 'join-ended') this.onJoinEnd(node, note);
-    else if (note.kind === 'operator-wish' && note.outcome.kind === 'done')
-      this.report.exercise('refusals-are-true');
-    else if (note.kind === 'operator-wish' && note.outcome.kind === 'refused') {
-      const { code } = note.outcome.refusal;
-      if (!UNKNOWN_OUTCOMES.includes(code))
-        this.check(
-          node,
-          `${note.wish.verb} with ${code}`,
-          operatorReasons(this.record, node, note.wish, code),
-        );
-    }
+    if (note.kind !== 'operator-wish') return;
+    const { wish, outcome } = note;
+    if (outcome.kind === 'done') return this.report.exercise('refusals-are-true');
+    const { code } = outcome.refusal;
+    if (!isVague(code))
+      this.check(node, `${wish.verb} with ${code}`, operatorReasons(this.record, node, wish, code));
   }
 
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+  onRequest(node: number, id: number, body: Request): void {
     if (body.kind !== 'api-outage')
       this.open.get(node)?.set(id, { at: this.view.now, event: this.view.events });
   }
 
-  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+  onRespond(node: number, id: number, body: Response): void {
     const { record } = this;
     const open = this.open.get(node);
     const arrival = open?.get(id);
     if (open === undefined || arrival === undefined) return;
     const from = arrival.at;
     open.delete(id);
+    const refusal = body.kind === 'operated' && body.outcome.kind === 'refused' ? body.outcome.refusal : null;
     if (body.kind === 'init-refused')
       this.check(node, `init with ${body.code}`, initReasons(record, node, body.code, from));
-    else if (
-      body.kind === 'operated' &&
-      body.outcome.kind === 'refused' &&
-      body.outcome.refusal.code === 'BUSY'
-    )
+    else if (refusal?.code === 'BUSY')
       this.check(node, 'an operator with BUSY', [[FULL_QUEUE, open.size >= this.maxPending]]);
     else if (body.kind === 'refused' && body.reason === 'BUSY')
       this.check(node, 'a client with BUSY', [
+        // No time passes between the steps in which a node handles what has arrived during its pause.
         [
           'a forwarded read without a response',
-          // No time passes between the steps in which a node handles what has arrived during its pause.
-          record.context.controller?.forwarding === true && this.view.events > arrival.event,
+          this.controller.forwarding && this.view.events > arrival.event,
         ],
         [OCCUPIED, memberNodes(this.view).some((each) => record.wasOccupied(each, from))],
       ]);
-  }
-
-  private get maxPending(): number {
-    return limitOf('forwardedRequests', this.record.context.controller ?? {});
   }
 
   private onJoinEnd(leader: number, note: JoinEnd): void {
     const { join, node, outcome, found } = note;
     const running = this.joins.get(leader);
     if (running?.join === join) this.joins.delete(leader);
-    const hasJoined = outcome === 'joined' || outcome === 'repeated';
-    if (hasJoined) this.report.exercise('join-refusals-are-true');
-    if (hasJoined || UNKNOWN_OUTCOMES.includes(outcome)) return;
+    if (outcome === 'joined' || outcome === 'repeated') return this.report.exercise('join-refusals-are-true');
+    if (isVague(outcome)) return;
+    const started = running?.join === join ? running : this.startingNow(join, node);
     const reasons: Reasons =
       join < 0 && outcome === 'JOIN_IN_PROGRESS'
         ? [
-            [
-              'another unfinished join',
-              running !== undefined ||
-                isStartingJoin(this.record, leader) ||
-                hasUnboundMember(this.record, leader, node),
-            ],
+            ['another unfinished join', running !== undefined || hasUnfinishedJoin(this.view, leader, node)],
             [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= this.maxPending],
           ]
-        : joinReasons(
-            this.record,
-            leader,
-            note,
-            running?.join === join ? running : this.startingNow(join, node),
-          );
-    this.check(leader, `the join of ${this.view.name(node)} with ${outcome} (${found})`, reasons, node);
+        : joinReasons(this.record, leader, note, started);
+    this.check(leader, `the join of ${this.name(node)} with ${outcome} (${found})`, reasons, node);
   }
 
   private startingNow(join: number, node: number): StartedJoin {
@@ -169,12 +114,13 @@ class RefusalMonitor implements ClusterMonitor {
     const property = joining === undefined ? 'refusals-are-true' : 'join-refusals-are-true';
     this.report.exercise(property);
     if (reasons.some(([, isTrue]) => isTrue)) return;
-    this.report.violate(property, {
-      node,
-      others: joining === undefined || joining === node ? [] : [joining],
-      message: `${this.view.name(node)} refuses ${what}, for a reason that is not true.`,
+    this.blame(property, node, `refuses ${what}, for a reason that is not true`, {
+      others: joining === undefined ? [] : [joining],
       expected: reasons.map(([reason]) => reason).join(', or ') || 'a code that applies to this request',
       seen: 'nothing of the kind during the request',
     });
   }
 }
+
+/** The properties that compare the reason of each refusal with the simulator's record. */
+export const refusals = familyOf('refusals', REFUSALS, RefusalMonitor);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterEvent } from '../../../../core/controller/index.ts';
 import type { Member } from '../../../../core/raft/index.ts';
 import { voters, asLeader } from '../../testing/builders.ts';
-import { ControllerFixture } from '../../testing/controllers.ts';
+import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { clusterEventsFamily } from './cluster-events.ts';
 import { LEADING, SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 
@@ -26,7 +26,7 @@ const members = (...ids: readonly number[]): readonly Member[] =>
 
 /** Starts one controller that has reported the members on its disk. */
 function fixture(): ControllerFixture {
-  const b = new ControllerFixture(clusterEventsFamily()).startController(0);
+  const b = new ControllerFixture(clusterEventsFamily(documented)).startController(0);
   says(b, 0, 'members.changed', { index: b.controller(0).raft.configuration.index, peers: peers(0, 1, 2) });
   return b;
 }
@@ -160,29 +160,6 @@ describe('the property leadership-events (S0.6, OpenZiti #2684)', () => {
   });
 });
 
-describe('the property events-are-changes (S0.6)', () => {
-  it('passes if opposite events, such as connected and disconnected, alternate', () => {
-    const b = fixture();
-    for (const type of ['peer.connected', 'peer.disconnected', 'peer.connected'] as const) {
-      says(b, 0, type, { peers: peers(1) });
-    }
-    says(b, 0, 'state.has_leader', { leader: 1 });
-    says(b, 0, 'state.is_leaderless');
-    expect(b.end().violated).toEqual([]);
-    expect(b.exercised.get('events-are-changes')).toBe(5);
-  });
-
-  it('fails if a peer disconnects without having connected, or a leader is reported twice', () => {
-    const gone = fixture();
-    says(gone, 0, 'peer.disconnected', { peers: peers(1) });
-    expect(gone.violated).toEqual(['events-are-changes']);
-    const again = fixture();
-    says(again, 0, 'state.has_leader', { leader: 1 });
-    says(again, 0, 'state.has_leader', { leader: 1 });
-    expect(again.violated).toEqual(['events-are-changes']);
-  });
-});
-
 const MEMBERS_EVENT = { eventType: 'members.changed', index: 1, peers: voters(3).toReversed() };
 const GAINED_EVENT = { eventType: 'leadership.gained' };
 
@@ -190,7 +167,7 @@ testCases(
   "matches the events after a leader's start with the expected ones",
   { 'ctrl1.state': { raft: LEADING, settled: 0 }, events: [GAINED_EVENT, MEMBERS_EVENT], delay: 0 },
   (s, bench) => {
-    const monitor = bench.monitor(clusterEventsFamily());
+    const monitor = bench.monitor(clusterEventsFamily(s.context));
     monitor.onStep?.(0, undefined, s.ctrl1.state, null);
     for (const event of s.events) {
       monitor.onNote?.(0, partial({ kind: 'cluster-event', event }));
@@ -201,11 +178,6 @@ testCases(
   },
   [
     [SILENT, {}, { 'events.2': { eventType: 'state.has_leader', leader: 0 } }],
-    [
-      'contradicts',
-      { 'events.2': { eventType: 'state.has_leader' } },
-      { 'events.2': { eventType: 'state.is_leaderless', leader: 0 } },
-    ],
     [
       [
         'Expected members.changed at 1: 0 1 2; seen members.changed at',

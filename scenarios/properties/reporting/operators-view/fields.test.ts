@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { patched } from '../../../testing/patch.ts';
 import type { Patch } from '../../../testing/patch.ts';
-import { ControllerFixture } from '../../testing/controllers.ts';
+import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { isConnected, mayChangeReports } from './fields.ts';
 import { operatorsView } from './operators-view.ts';
 
 const GOSSIP = 'membership.gossip.entries';
-const STATE = patched(new ControllerFixture(operatorsView()).startController(0).controller(0), {
+const STATE = patched(new ControllerFixture(operatorsView(documented)).startController(0).controller(0), {
   [GOSSIP]: [0, 1, 3].map((node) => ({ update: { node, standing: 'alive' } })),
   'fixed.settings.heartbeat.baseTimeout': 10,
   'status.peers.1.awaitedAt': 5,

@@ -1,119 +1,85 @@
 import { isOnline, listMembers } from '../../../../core/controller/index.ts';
-import type { ControllerState, ListedController, ListedMember } from '../../../../core/controller/index.ts';
+import type { ControllerSettings, ControllerState } from '../../../../core/controller/index.ts';
 import { havePeersChanged } from '../../../nodes/raft-cluster/state-parts.ts';
-import type { View } from '../../cluster.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import { Checker } from '../../checker.ts';
+import type { NodeState, Response } from '../../cluster.ts';
+import { updateAbout } from '../../discovery/gossip-rules.ts';
 import { memberOf, settledConfiguration } from '../../tracking/log-reading.ts';
 
 /** The version that OpenZiti shows for a disconnected peer. */
 const NOT_CONNECTED = '<not connected>';
 
-/** A wrong field in a controller's member list. */
-interface WrongField {
-  readonly id: number;
-  readonly expected: string;
-  readonly seen: string;
-}
+/**
+ * Checks listed-fields: it compares each field of a controller's lists with that controller's state, and with the real settings
+ * of the listed node. The address of a node that has never run is exempt, because it is unknown.
+ */
+export class ListedFields extends Checker {
+  readonly stepsOf = [];
+  /** By node: its settings, once it has run. */
+  readonly settings: (ControllerSettings | undefined)[] = [];
 
-/** Records each controller's real settings, and compares the member lists of all controllers with them. */
-export class MemberListCheck {
-  private readonly view: View;
-  private readonly settings: (ControllerState['fixed']['settings'] | undefined)[] = [];
-
-  constructor(view: View) {
-    this.view = view;
+  onStep(node: number, before: NodeState | undefined, after: NodeState): void {
+    if (before === undefined) this.settings[node] = asController(after)?.fixed.settings;
   }
 
-  /** Records the settings of a controller that starts. */
-  onStart(node: number, state: ControllerState): void {
-    this.settings[node] = state.fixed.settings;
-  }
-
-  /** Returns a controller's version, or undefined if it has never run. */
-  versionOf(node: number): string | undefined {
-    return this.settings[node]?.version;
-  }
-
-  /**
-   * Returns the first wrong field in a controller's member list, undefined if all are correct, or null if the
-   * list is empty.
-   */
-  findWrongField(state: ControllerState): WrongField | undefined | null {
+  /** Checks the member list, after a step that may have changed it. */
+  checkMembers(node: number, state: ControllerState): void {
     const listed = listMembers(state);
-    if (listed.length === 0) return null;
+    if (listed.length > 0) this.report.exercise('listed-fields');
     const configuration = settledConfiguration(state);
     for (const line of listed) {
       const { id } = line;
-      const isSelf = id === state.raft.fixed.self;
+      const [isSelf, peer, truth] = [id === node, state.status.peers[id], this.settings[id]];
       const isMember = memberOf(configuration, id) !== undefined;
-      const isPresent =
-        isSelf || (isMember ? state.status.peers[id]?.online === true : isConnected(state, id));
-      const truth = this.settings[id];
-      // The settings of a node that has never run are unknown; only an initial configuration can have its
-      // address.
-      const address = truth === undefined ? line.addr : truth.address;
-      const heard = isSelf || (state.status.peers[id]?.heardSentAt ?? -1) >= 0;
-      const connections = isPresent && !isSelf && isMember ? 1 : 0;
-      const wrong =
-        this.compareField(id, 'addr', line.addr, isSelf || isLocated(state, id) ? address : '') ??
-        this.compareField(id, 'isLeader', line.isLeader, state.raft.leader === id) ??
-        this.compareField(id, 'version', line.version, isPresent ? truth?.version : NOT_CONNECTED) ??
-        this.compareField(id, 'isConnected', line.isConnected, isPresent) ??
-        this.compareField(
-          id,
-          'isPreferredLeader',
-          line.isPreferredLeader,
-          heard && truth?.preferredLeader === true,
-        ) ??
-        this.compareField(id, 'isSelf', line.isSelf, isSelf) ??
-        this.compareField(id, 'raftConnCount', line.raftConnCount, connections);
-      if (wrong !== undefined) return wrong;
+      const isPresent = isSelf || (isMember ? peer?.online === true : isConnected(state, id));
+      const wasHeard = isSelf || (peer?.heardSentAt ?? -1) >= 0;
+      const check = this.checkerOf(node, line);
+      check('addr', isSelf || isLocated(state, id) ? (truth?.address ?? line.addr) : '');
+      check('isLeader', state.raft.leader === id);
+      check('version', isPresent ? truth?.version : NOT_CONNECTED);
+      check('isConnected', isPresent);
+      check('isPreferredLeader', wasHeard && truth?.preferredLeader === true);
+      check('isSelf', isSelf);
+      check('raftConnCount', isPresent && !isSelf && isMember ? 1 : 0);
     }
-    return undefined;
   }
 
-  /** Returns the first wrong field in a response to `list controllers`, or undefined if all are correct. */
-  findWrongController(state: ControllerState, listed: readonly ListedController[]): WrongField | undefined {
-    const { raft, status } = state;
-    const { self } = raft.fixed;
-    const members = listMembers(state);
-    for (const line of listed) {
+  /** Checks a response to `list controllers`. */
+  onRespond(node: number, _id: number, body: Response): void {
+    const state = body.kind === 'controllers' ? asController(this.view.state(node)) : undefined;
+    if (body.kind !== 'controllers' || state === undefined) return;
+    this.report.exercise('listed-fields');
+    const [{ raft, status }, members] = [state, listMembers(state)];
+    for (const line of body.controllers) {
       const { id } = line;
       const member = members.find((each) => each.id === id);
-      const record = raft.replica.machine.status[id];
-      const entry = memberOf(settledConfiguration(state), id);
-      const isCurrent = record?.incarnation === entry?.incarnation;
-      const wrong =
-        this.compareField(id, 'incarnation', line.incarnation, entry?.incarnation) ??
-        this.compareField(id, 'suffrage', line.suffrage, entry?.suffrage) ??
-        this.compareField(id, 'isSelf', line.isSelf, id === self) ??
-        this.compareField(id, 'isLeader', line.isLeader, id === raft.leader) ??
-        this.compareField(id, 'isVoter', line.isVoter, member?.isVoter) ??
-        this.compareField(id, 'isPreferredLeader', line.isPreferredLeader, member?.isPreferredLeader) ??
-        this.compareField(id, 'advertised', line.advertised.preferred, member?.isPreferredLeader) ??
-        this.compareField(id, 'online', line.online, isOnline(status, self, id)) ??
-        this.compareField(id, 'local', line.local, id === self || status.peers[id]?.online === true) ??
-        this.compareField(id, 'cluster', line.cluster, isCurrent && record?.online === true);
-      if (wrong !== undefined) return wrong;
+      const [record, entry] = [raft.replica.machine.status[id], memberOf(settledConfiguration(state), id)];
+      const check = this.checkerOf(node, { ...line, advertised: line.advertised.preferred });
+      check('incarnation', entry?.incarnation);
+      check('suffrage', entry?.suffrage);
+      check('isSelf', id === node);
+      check('isLeader', id === raft.leader);
+      check('isVoter', member?.isVoter);
+      check('isPreferredLeader', member?.isPreferredLeader);
+      check('advertised', member?.isPreferredLeader);
+      check('online', isOnline(status, node, id));
+      check('local', id === node || status.peers[id]?.online === true);
+      check('cluster', record?.incarnation === entry?.incarnation && record?.online === true);
     }
-    return undefined;
   }
 
-  private compareField(
-    id: number,
-    field: keyof ListedMember | keyof ListedController,
-    seen: unknown,
-    expected: unknown,
-  ): WrongField | undefined {
-    if (seen === expected) return undefined;
-    const of = `of ${this.view.name(id)}`;
-    return { id, expected: `${field} ${String(expected)} ${of}`, seen: `${field} ${String(seen)} ${of}` };
+  private checkerOf<Line extends { id: number }>(node: number, line: Line) {
+    return (field: keyof Line & string, due: unknown): void => {
+      if (line[field] === due) return;
+      const format = (value: unknown): string => `${field} ${String(value)} of ${this.name(line.id)}`;
+      const detail = { expected: format(due), seen: format(line[field]) };
+      this.blame('listed-fields', node, 'lists something other than the actual state', detail);
+    };
   }
 }
 
-/**
- * Returns whether a controller has learned another node's address, from the log, the initial configuration or
- * gossip.
- */
+/** Returns whether a controller has learned another node's address, from the log, the initial configuration or gossip. */
 export function isLocated({ raft, membership }: ControllerState, id: number): boolean {
   if (raft.replica.machine.bound[id] !== undefined) return true;
   const initialMembers = membership.bootstrap.durable.decided?.founders ?? [];
@@ -121,9 +87,7 @@ export function isLocated({ raft, membership }: ControllerState, id: number): bo
   return membership.gossip.entries.some(({ update }) => update.node === id);
 }
 
-/**
- * Returns whether a controller has monitored a member for less than the base timeout at its local time `at`.
- */
+/** Returns whether a controller has monitored a member for less than the base timeout at its local time `at`. */
 export function isNewMember({ status, fixed }: ControllerState, id: number, at: number): boolean {
   const peer = status.peers[id];
   return peer !== undefined && at < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
@@ -134,16 +98,12 @@ export function isNewMember({ status, fixed }: ControllerState, id: number, at: 
  * gossip for other nodes. A new member that is not online yet keeps its previous state.
  */
 export function isConnected(state: ControllerState, id: number): boolean {
-  const { raft, status, membership, view } = state;
+  const { raft, status, view } = state;
   if (id === raft.fixed.self) return false;
   const peer = status.peers[id];
   if (peer?.online === false && isNewMember(state, id, status.pace.beatAt))
     return view?.connected.some((each) => each.id === id) === true;
-  if (peer !== undefined) return peer.online;
-  for (const { update } of membership.gossip.entries) {
-    if (update.node === id) return update.standing === 'alive';
-  }
-  return false;
+  return peer?.online ?? updateAbout(id, state)?.standing === 'alive';
 }
 
 /** Returns whether a step may have changed anything that is reported to operators. */
@@ -162,10 +122,7 @@ export function mayChangeReports(before: ControllerState, after: ControllerState
 function hasGossipChanged(before: ControllerState, after: ControllerState): boolean {
   const was = before.membership.gossip.entries;
   const now = after.membership.gossip.entries;
-  if (was === now) return false;
-  if (was.length !== now.length) return true;
-  for (let at = 0; at < now.length; at += 1) {
-    if (was[at]?.update !== now[at]?.update) return true;
-  }
-  return false;
+  return (
+    was !== now && (was.length !== now.length || now.some(({ update }, at) => was[at]?.update !== update))
+  );
 }

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent, ControllerState } from '../../../../core/controller/index.ts';
 import { patched } from '../../../testing/patch.ts';
-import { ControllerFixture } from '../../testing/controllers.ts';
-import { MemberListCheck } from './fields.ts';
+import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { operatorsView } from './operators-view.ts';
 
 type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
@@ -10,7 +9,7 @@ type Rumour = ControllerState['membership']['gossip']['entries'][number]['update
 /** Three controllers and one node that is not a member. The tests observe the first controller. */
 class ViewFixture extends ControllerFixture {
   constructor() {
-    super(operatorsView(), 4);
+    super(operatorsView(documented), 4);
     for (const node of [0, 1, 2, 3]) this.startController(node, 3).says('state.is_leaderless', {}, node);
   }
 
@@ -141,15 +140,45 @@ describe('the property mode-events', () => {
   });
 });
 
+describe('the property events-are-changes (S0.6)', () => {
+  const fixture = (): ViewFixture => new ViewFixture().ignoring('peer-events').ignoring('leader-events');
+
+  it('passes if opposite events, such as connected and disconnected, alternate', () => {
+    const b = fixture()
+      .saysOf('peer.connected', 1)
+      .saysOf('peer.disconnected', 1)
+      .saysOf('peer.connected', 1);
+    b.says('state.has_leader', { leader: 1 }).says('state.is_leaderless');
+    expect(b.end().violated).toEqual([]);
+    expect(b.exercised.get('events-are-changes')).toBe(9);
+  });
+
+  it.each<[string, (b: ViewFixture) => ViewFixture]>([
+    ['a peer disconnects without having connected', (b) => b.saysOf('peer.disconnected', 1)],
+    ['the lack of a leader is reported twice', (b) => b.says('state.is_leaderless')],
+    [
+      'a leader is reported twice',
+      (b) => b.says('state.has_leader', { leader: 1 }).says('state.has_leader', { leader: 1 }),
+    ],
+    ['state.has_leader names none', (b) => b.says('state.has_leader')],
+    [
+      'state.is_leaderless names one',
+      (b) => b.says('state.has_leader', { leader: 1 }).says('state.is_leaderless', { leader: 1 }),
+    ],
+  ])('fails if %s', (_, act) => {
+    expect(act(fixture()).violated).toEqual(['events-are-changes']);
+  });
+});
+
 describe('the property listed-fields', () => {
   /** Returns the wrong field in the first controller's list after the test has altered the real settings. */
   function wrong(b: ViewFixture, change: Partial<ControllerState['fixed']['settings']>): string | undefined {
-    const fields = new MemberListCheck(b.world);
-    for (const node of [0, 1, 2]) fields.onStart(node, b.controller(node));
     const other = b.controller(1);
     const settings = { ...other.fixed.settings, ...change };
-    fields.onStart(1, { ...other, fixed: { ...other.fixed, settings } });
-    return fields.findWrongField(b.controller(0))?.expected;
+    b.stop(1).startWith(1, { ...other, fixed: { ...other.fixed, settings } });
+    b.violations.length = 0;
+    b.release(0, patched(b.controller(0), { 'raft.configuration.index': 1 }));
+    return b.violations.find(({ property }) => property === 'listed-fields')?.detail.expected;
   }
 
   it('passes for unaltered fields', () => {
@@ -159,10 +188,10 @@ describe('the property listed-fields', () => {
   });
 
   it('fails on a wrong address, a wrong version, or a wrong leader preference', () => {
-    const b = new ViewFixture().peer(0, 1, { online: true, heardSentAt: 5 });
-    expect(wrong(b, { address: 'tls:elsewhere:1' })).toBe('addr tls:elsewhere:1 of ctrl2');
-    expect(wrong(b, { version: 'v9' })).toBe('version v9 of ctrl2');
-    expect(wrong(b, { preferredLeader: true })).toBe('isPreferredLeader true of ctrl2');
+    const heard = (): ViewFixture => new ViewFixture().peer(0, 1, { online: true, heardSentAt: 5 });
+    expect(wrong(heard(), { address: 'tls:elsewhere:1' })).toBe('addr tls:elsewhere:1 of ctrl2');
+    expect(wrong(heard(), { version: 'v9' })).toBe('version v9 of ctrl2');
+    expect(wrong(heard(), { preferredLeader: true })).toBe('isPreferredLeader true of ctrl2');
   });
 });
 

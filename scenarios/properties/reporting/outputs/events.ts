@@ -1,5 +1,4 @@
 import { dequal } from 'dequal';
-// Property: events-are-true.
 import type { ClusterEvent } from '../../../../core/controller/index.ts';
 import { isLocated } from '../operators-view/fields.ts';
 import { settledConfiguration } from '../../tracking/log-reading.ts';
@@ -8,7 +7,7 @@ import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Peer = NonNullable<ClusterEvent['peers']>[number];
 
-/** Returns the name of a field that a cluster event has wrong, or null. Other properties check when events occur. */
+/** For events-are-true, returns the name of a field that an event has wrong, or null. Other properties check when events occur. */
 export function wrongFieldOfEvent(
   event: ClusterEvent,
   step: ControllerStep,

@@ -1,9 +1,9 @@
 import { dequal } from 'dequal';
-// Property: log-lines-are-true.
 import type { ControllerNote, ControllerState, StatusAudit } from '../../../../core/controller/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { entryOf, memberOf } from '../../tracking/log-reading.ts';
 import { receivedIn, restartsRaft } from '../../tracking/steps/step.ts';
+import { joinDisk } from '../note-rules.ts';
 import { firstFalse, isVague, timesOutAs } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
@@ -118,7 +118,7 @@ function mayRepeat(line: ControllerNote): boolean {
   return line.kind === 'operator-wish' || (line.kind === 'join-ended' && line.join < 0);
 }
 
-/** Returns the name of a field that a line has wrong, or null. */
+/** For log-lines-are-true, returns the name of a field that a line has wrong, or null. */
 export function wrongFieldOfLine(
   line: ControllerNote,
   step: ControllerStep,
@@ -163,10 +163,4 @@ function conflictIn(step: ControllerStep): readonly [number, number] | null {
   if (chosen?.to !== joinDisk(step.was).incarnation) return null;
   const known = step.was.membership.bootstrap.durable.decided?.cluster ?? step.was.cluster;
   return known === 0 || known === chosen.charter.cluster ? null : [known, chosen.charter.cluster];
-}
-
-function joinDisk({
-  membership,
-}: ControllerState): ControllerState['membership']['joining']['target']['durable'] {
-  return membership.joining.target.durable;
 }

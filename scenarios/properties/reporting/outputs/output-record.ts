@@ -5,8 +5,8 @@ import type {
 } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { asController } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterMonitor, View } from '../../cluster.ts';
+import { Checker } from '../../checker.ts';
+import type { NodeState } from '../../cluster.ts';
 import type { Step } from '../../tracking/steps/step.ts';
 
 /** A step of a controller, and not of a plain Raft member. */
@@ -16,20 +16,15 @@ export type ControllerStep = Step & { readonly was: ControllerState; readonly is
 type OutcomeLine = Extract<ControllerNote, { readonly kind: 'join-ended' | 'operator-wish' }>;
 
 /** What the checks of outputs know beyond one step. */
-export class OutputRecord implements ClusterMonitor {
+export class OutputRecord extends Checker {
   readonly stepsOf = ['raft'];
   /** By node: its settings, once it has run. */
   readonly settings: (ControllerSettings | undefined)[] = [];
   /** The log indices at which any member has had a configuration. */
   readonly configurations = new Set<number>();
   private readonly outcomes: { readonly at: Micros; readonly line: OutcomeLine }[] = [];
-  private readonly view: View;
 
-  constructor(view: View) {
-    this.view = view;
-  }
-
-  onStep(node: number, _before: unknown, after: ClusterTypes['State']): void {
+  onStep(node: number, _before: unknown, after: NodeState): void {
     const state = asController(after);
     if (state === undefined) return;
     this.settings[node] ??= state.fixed.settings;

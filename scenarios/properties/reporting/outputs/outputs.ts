@@ -1,6 +1,6 @@
-import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
-import { declared } from '../../declaration.ts';
+import { Checker, familyOf } from '../../checker.ts';
+import type { Note, Payload } from '../../cluster.ts';
+import { always, declared } from '../../declaration.ts';
 import { StepRecorder } from '../../tracking/steps/step-recorder.ts';
 import type { Step } from '../../tracking/steps/step.ts';
 import { wrongFieldOfEvent } from './events.ts';
@@ -10,48 +10,28 @@ import { OutputRecord } from './output-record.ts';
 import { ResponseCheck } from './responses.ts';
 
 const OUTPUTS = declared({ tier: 'guarantee', subject: 'reporting', onlyIfNamed: true }, [
-  {
-    id: 'events-are-true',
-    sentence:
-      'A cluster event has its true source and time, and describes each peer as that peer is configured.',
-    requirements: ['S0.6'],
-    kind: 'always',
-  },
-  {
-    id: 'log-lines-are-true',
-    sentence:
-      'A controller logs each status change and each warning of discovery once, and every line says what has happened in its step. It calls an outcome unknown only if a change is under way or no leader has responded in time.',
-    requirements: ['S1.4', 'S2.6'],
-    kind: 'always',
-  },
-  {
-    id: 'responses-are-true',
-    sentence:
-      'A response belongs to its request, and has the outcome that the leader has sent or logged. The outcome is unknown only after a timeout or a change of leader. An init gets its response at once.',
-    requirements: ['S0.3', 'S2.7'],
-    kind: 'always',
-  },
+  always(
+    'events-are-true',
+    'A cluster event has its true source and time, and describes each peer as that peer is configured.',
+    ['S0.6'],
+  ),
+  always(
+    'log-lines-are-true',
+    'A controller logs each status change and each warning of discovery once, and every line says what has happened in its step. It calls an outcome unknown only if a change is under way or no leader has responded in time.',
+    ['S1.4', 'S2.6'],
+  ),
+  always(
+    'responses-are-true',
+    'A response belongs to its request, and has the outcome that the leader has sent or logged. The outcome is unknown only after a timeout or a change of leader. An init gets its response at once.',
+    ['S0.3', 'S2.7'],
+  ),
 ]);
 
-/** Returns the family of properties that compare a controller's events, log lines and responses with what has happened. */
-export function outputs(): ClusterFamily {
-  return { name: 'outputs', properties: OUTPUTS, monitor: (view, report) => new OutputMonitor(view, report) };
-}
-
-class OutputMonitor implements ClusterMonitor {
-  readonly parts: readonly ClusterMonitor[];
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly record: OutputRecord;
-  private readonly responses: ResponseCheck;
-
-  constructor(view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.record = new OutputRecord(view);
-    this.responses = new ResponseCheck(this.record);
-    this.parts = [this.record, StepRecorder.of(view, (step) => this.check(step))];
-  }
+/** Compares each event, log line and response with the step that has produced it. A step that a crash interrupts is exempt. */
+class Outputs extends Checker {
+  private readonly record = this.shared(OutputRecord);
+  private readonly responses = new ResponseCheck(this.record);
+  readonly steps = this.use(StepRecorder.of(this.view, (step) => this.check(step)));
 
   private check(any: Step): void {
     if (any.was === undefined || any.is === undefined) return;
@@ -85,9 +65,11 @@ class OutputMonitor implements ClusterMonitor {
   }
 
   private fail(property: string, { node, event }: Step, what: string, seen: string): void {
-    const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate(property, { node, message, expected: 'what has happened', seen, evidence: [event] });
+    this.blame(property, node, what, { expected: 'what has happened', seen, evidence: [event] });
   }
 }
 
-type Output = ClusterTypes['Note' | 'Response' | 'Message'] | { readonly eventType: string };
+type Output = Note | Payload | { readonly eventType: string };
+
+/** The properties that compare a controller's events, log lines and responses with what has happened. */
+export const outputs = familyOf('outputs', OUTPUTS, Outputs);

@@ -1,5 +1,4 @@
 import { dequal } from 'dequal';
-// Property: responses-are-true.
 import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Payload } from '../../cluster.ts';
@@ -22,7 +21,7 @@ interface OpenRequest {
   relayed?: Payload;
 }
 
-/** Compares each response of a controller with its request, and with what the leader has decided. */
+/** For responses-are-true, compares each response of a controller with its request, and with what the leader has decided. */
 export class ResponseCheck {
   private readonly record: OutputRecord;
   private readonly open = new Map<number, OpenRequest>();
@@ -41,15 +40,8 @@ export class ResponseCheck {
       if (request?.node === node) request.relayed ??= response;
     } else if (input !== null) {
       const forwardedAs = sentIn(step, 'forward', -1)?.request.tag;
-      const request = {
-        node,
-        body: input,
-        at,
-        now,
-        cluster: was.cluster,
-        leader: was.raft.leader,
-        forwardedAs,
-      };
+      const [{ cluster }, { leader }] = [was, was.raft];
+      const request = { node, body: input, at, now, cluster, leader, forwardedAs };
       this.open.set(step.request, request);
       if (forwardedAs !== undefined) this.forwarded.set(forwardedAs, request);
     }

@@ -4,7 +4,6 @@ import type {
   StatusRecord,
   StatusState,
 } from '../../../../core/controller/index.ts';
-import { DEFAULTS } from '../../../input/file/defaults.ts';
 import type { ClusterContext } from '../../cluster.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { statuses } from '../statuses.ts';
@@ -23,7 +22,7 @@ export function startedControllers(
   of: ClusterContext = documented,
   ...ignored: readonly string[]
 ): ControllerFixture {
-  const fixture = new ControllerFixture(statuses(of, DEFAULTS.controller));
+  const fixture = new ControllerFixture(statuses(of));
   for (const property of ignored) fixture.ignoring(property);
   return fixture.startControllers();
 }
