@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { trackUnboundMembers } from './bind-members.ts';
+import { checkBindingTimeouts, trackUnboundMembers } from './bind-members.ts';
 import { NOT_LEADING } from './leader-join-state.ts';
 import { addressOf, contextOf } from './testing/test-context.ts';
 
@@ -21,4 +21,23 @@ it('a leader whose address is not in the log records it', () => {
 
 it('a leader neither records nor binds an earlier incarnation of its own node', () => {
   expect(actionsFor(8)).toEqual([]);
+});
+
+it('a leader retries the removal of an unbound member only while its id belongs to that incarnation', () => {
+  const changesWith = (incarnation: number) => {
+    const changes: unknown[] = [];
+    const out = {
+      requestChange: (_by: string, _ticket: number, change: unknown) => changes.push(change),
+      send() {},
+    };
+    const unbound = [{ node: 3, ticket: 2 ** 40, deadline: 0, retryAt: 0, address: null, failure: 'late' }];
+    const active = [{ id: 3, incarnation, suffrage: 'learner', address: '', recorded: false }];
+    checkBindingTimeouts(
+      { ...NOT_LEADING, unbound },
+      { ...contextOf(0, null, 7, 0, []), ready: true, active },
+      out,
+    );
+    return changes;
+  };
+  expect([2 ** 40, 2 ** 41].map(changesWith)).toEqual([[{ kind: 'remove', id: 3 }], []]);
 });

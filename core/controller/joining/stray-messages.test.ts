@@ -128,6 +128,16 @@ describe('a leader', () => {
     expect([TICKET, TICKET + 1].map(outcomeFor)).toEqual([['join-done'], ['join-refused']]);
   });
 
+  it('reports a join as done only if the committed member has its ticket', () => {
+    const effectsWith = (incarnation: number) => {
+      const committed = [
+        { id: NODE, incarnation, suffrage: 'voter', address: params.address, recorded: true },
+      ];
+      return effectsOf(FINDING, { leading: inStep('entry', TICKET) }, { ...LEADER, committed });
+    };
+    expect([TICKET, TICKET + 1].map(effectsWith)).toEqual([['join-done'], []]);
+  });
+
   it('starts no join for a forwarded request with a malformed address', () => {
     const ask = (address: string) =>
       effectsOf(
