@@ -332,3 +332,31 @@ describe('a session', () => {
     expect(responsesTo(CHARTER.cluster + 1)).toMatchObject([{ kind: 'refused', reason: 'SESSION_EXPIRED' }]);
   });
 });
+
+describe('an initial member that restarts', () => {
+  /** Returns the disks that an `init` saves, in order. */
+  function savesOfInit(): readonly ControllerDurable[] {
+    const saves: ControllerDurable[] = [];
+    const blank = process.start(0, { kind: 'blank' }, 1, 0, discardingOutbox);
+    const out = { ...discardingOutbox, save: (durable: ControllerDurable) => void saves.push(durable) };
+    process.step(blank, { kind: 'request', id: 1, body: { kind: 'init' } }, 1, out);
+    return saves;
+  }
+
+  const raftAfterStart = (durable: ControllerDurable) =>
+    process.start(0, { kind: 'durable', durable }, 9, 2, discardingOutbox).raft;
+
+  it('is a voter of its cluster, whichever save of its initialization was the last', () => {
+    const members = [{ id: 0, incarnation: 1, suffrage: 'voter' }];
+    expect(savesOfInit().map((disk) => raftAfterStart(disk).configuration.members)).toEqual([
+      members,
+      members,
+    ]);
+  });
+
+  it('keeps a vote that it has cast without a Raft configuration', () => {
+    const [disk] = savesOfInit();
+    const voted = { ...disk, raft: { ...disk.raft, term: 3, vote: 1 } };
+    expect(raftAfterStart(voted).durable).toMatchObject({ term: 3, vote: 1 });
+  });
+});

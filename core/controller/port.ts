@@ -195,8 +195,8 @@ export class Port
   }
 
   initializeCluster({ founders: initialMembers }: InitialConfiguration): void {
-    // Called again after every start: the disk shows whether it is already initialized.
-    if (this.disk.snapshot.index > 0 || this.disk.removed) return;
+    // Called again after every start: a disk with a term is initialized, or holds a vote that must stay.
+    if (this.disk.term > 0) return;
     const members = initialMembers.map(({ node, incarnation }) => {
       return { id: node, incarnation, suffrage: 'voter' as const };
     });

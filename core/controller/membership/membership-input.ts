@@ -14,6 +14,7 @@ import type { Contact } from '../discovery/index.ts';
 import { NO_EVICTIONS, evictionDue, recordNewMembers, recordContact } from '../eviction/index.ts';
 import {
   EMPTY_BOOTSTRAP_DURABLE,
+  isInitialMember,
   onContactSeen,
   onBootstrapTimer,
   onBootstrapMessage,
@@ -435,6 +436,10 @@ export function startMembership(
   const joining = startJoining(durable, new ControllerJoinContext(provisional, controller), port);
   const joined = withParts(provisional, { joining });
   const bootstrap = startBootstrap(disk.founding, bootstrapContext(joined, controller), port);
+  // The decision alone gives an initial member its cluster id, and a crash may have come before it saved its Raft state.
+  const { decided } = bootstrap.durable;
+  if (decided !== null && isInitialMember(decided, controller.raft.fixed.self, durable.incarnation))
+    port.initializeCluster(decided);
   const bootstrapped = withParts(joined, { bootstrap });
   const gossip = startGossip(gossipContext(bootstrapped, controller), port);
   const discovery = startDiscovery(discoveryContext(bootstrapped, controller), port);
