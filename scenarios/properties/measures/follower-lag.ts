@@ -32,9 +32,7 @@ export class FollowerLag implements ClusterMonitor {
 
   /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(view: View): FollowerLag {
-    const known = instances.get(view) ?? new FollowerLag(view);
-    instances.set(view, known);
-    return known;
+    return instances.getOrInsertComputed(view, () => new FollowerLag(view));
   }
 
   onStep(

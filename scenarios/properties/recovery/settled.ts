@@ -3,11 +3,9 @@ import type { LogIndex } from '../../../core/raft/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../nodes/raft-cluster/types.ts';
 import type { MemberState, View } from '../cluster.ts';
-import { hasEntry, lastIndexOf, sameMembers, isActiveAs, termOf } from '../tracking/log-reading.ts';
-import {
-  digestOfMachine,
-  digestOfSessions,
-} from '../replication/raft-safety/replicas/reference-state-machine.ts';
+import { hasEntry, lastIndexOf, sameMembers, termOf } from '../tracking/log-reading.ts';
+import { agrees, sameMachine } from '../replication/raft-safety/replicas/reference-state-machine.ts';
+import { leadersIn } from '../tracking/leaders.ts';
 import type { Obstacle } from '../../../sim/checks/property/acceptance-result.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
 
@@ -31,51 +29,33 @@ export function reachabilityIn(view: View, connectivity: Connectivity): Reachabi
  * still be in flight.
  */
 export function whyUnsettled(view: View, network: Reachability, growth: LogGrowth): Obstacle | null {
-  const at = (nodes: readonly number[], what: string): Obstacle => ({ nodes, what });
-  const leaders: number[] = [];
-  for (let node = 0; node < view.nodeCount; node += 1) {
-    // A leader that still waits for a save from the time of the faults counts as down; it learns of its
-    // successor later.
-    if (network.runs(node) && asMember(view.state(node))?.role.kind === 'leader') leaders.push(node);
-  }
-  const [leader] = leaders;
-  if (leader === undefined) return at([], 'there is no leader');
-  if (leaders.length > 1)
-    return at(leaders, `there are several leaders: ${leaders.map((node) => view.name(node)).join(', ')}`);
-  const state = asMember(view.state(leader));
-  if (state === undefined || state.role.kind !== 'leader') return at([], 'there is no leader');
-  if (view.localClock(leader) >= leaseUntil(state))
-    return at([leader], `${view.name(leader)} leads without a lease`);
+  // A leader that still waits for a save from the time of the faults counts as down; it learns of its successor later.
+  const leaders = leadersIn(view).filter(({ node }) => network.runs(node));
+  if (leaders[0] === undefined) return { nodes: [], what: 'there is no leader' };
+  const nodes = leaders.map(({ node }) => node);
+  const name = nodes.map((node) => view.name(node)).join(', ');
+  const at = (what: string, ...others: number[]): Obstacle => ({ nodes: [...others, ...nodes], what });
+  if (leaders.length > 1) return at(`there are several leaders: ${name}`);
+  const { node: leader, state, role } = leaders[0];
+  if (view.localClock(leader) >= leaseUntil(state)) return at(`${name} leads without a lease`);
   const due = growth.sample(view.now, state.durable.term, lastIndexOf(state.durable.log));
-  if (state.configuration.index > state.commit)
-    return at([leader], 'a change of membership is still in flight');
-  if (state.role.transfer !== null) return at([leader], 'a leadership transfer is still in progress');
-  if (state.commit < due) return at([leader], `${view.name(leader)} has committed ${state.commit} of ${due}`);
-  if (state.replica.applied < due)
-    return at([leader], `${view.name(leader)} has applied ${state.replica.applied} of ${due}`);
-  const { reads } = state.role;
-  const proposals = state.role.proposals.filter(({ index }) => index <= due);
-  if (proposals.length > 0)
-    return at([leader], `${view.name(leader)} has ${proposals.length} proposals left over`);
-  if (reads.length > 0) return at([leader], `${view.name(leader)} has ${reads.length} reads left over`);
-  for (const member of state.configuration.members) {
-    if (member.id === leader || !network.reaches(leader, member.id)) continue;
-    const peer = asMember(view.state(member.id));
-    if (peer !== undefined && peer.durable.incarnation === member.incarnation && peer.durable.removed) {
-      return at([member.id, leader], `${view.name(member.id)} is a member and believes that it was removed`);
-    }
-    if (!isActiveAs(peer, member)) continue;
+  if (state.configuration.index > state.commit) return at('a change of membership is still in flight');
+  if (role.transfer !== null) return at('a leadership transfer is still in progress');
+  if (state.commit < due) return at(`${name} has committed ${state.commit} of ${due}`);
+  if (state.replica.applied < due) return at(`${name} has applied ${state.replica.applied} of ${due}`);
+  const proposals = role.proposals.filter(({ index }) => index <= due);
+  if (proposals.length > 0) return at(`${name} has ${proposals.length} proposals left over`);
+  if (role.reads.length > 0) return at(`${name} has ${role.reads.length} reads left over`);
+  for (const { id, incarnation, suffrage } of state.configuration.members) {
+    const peer = asMember(view.state(id));
+    if (id === leader || !network.reaches(leader, id) || peer?.durable.incarnation !== incarnation) continue;
+    if (peer.durable.removed) return at(`${view.name(id)} is a member and believes that it was removed`, id);
     const different = differenceOf(peer, state, due);
-    if (different !== null) return at([member.id, leader], `${view.name(member.id)} ${different}`);
-    const progress = state.role.progress[member.id];
-    if (progress === undefined || progress.match < due || (progress.inflight[0] ?? Infinity) <= due) {
-      return at(
-        [member.id, leader],
-        `${view.name(leader)} does not know that ${view.name(member.id)} is up to date`,
-      );
-    }
-    if (member.suffrage === 'staging')
-      return at([member.id, leader], `${view.name(member.id)} has not been promoted`);
+    if (different !== null) return at(`${view.name(id)} ${different}`, id);
+    const progress = role.progress[id];
+    if (progress === undefined || progress.match < due || (progress.inflight[0] ?? Infinity) <= due)
+      return at(`${name} does not know that ${view.name(id)} is up to date`, id);
+    if (suffrage === 'staging') return at(`${view.name(id)} has not been promoted`, id);
   }
   return null;
 }
@@ -100,8 +80,8 @@ function differenceOf(peer: MemberState, leader: MemberState, due: number): stri
   // State machines can be compared only at the same applied index.
   if (peer.replica.applied !== leader.replica.applied) return null;
   const same =
-    digestOfMachine(peer.replica.machine) === digestOfMachine(leader.replica.machine) &&
-    digestOfSessions(peer.replica.sessions) === digestOfSessions(leader.replica.sessions);
+    sameMachine(leader.replica.machine, peer.replica.machine) &&
+    agrees(leader.replica.sessions, peer.replica.sessions);
   return same ? null : 'has another replicated state';
 }
 

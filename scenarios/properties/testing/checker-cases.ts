@@ -67,7 +67,7 @@ export class Bench {
       situation.ctrl4,
     ].entries()) {
       Object.assign(world.node(node), { up: true }, fields);
-      this.checkers.safety.images[node] = world.node(node).durable;
+      this.checkers.images[node] = world.node(node).durable;
     }
     for (const node of situation.isolated) world.setLinks(node, { cut: true });
     this.connectivity = Connectivity.of(situation.context, world);

@@ -10,7 +10,7 @@ const instances = new WeakMap<View, ClockTrust>();
  */
 export class ClockTrust implements ClusterMonitor {
   private readonly view: View;
-  private readonly driftPpm: number;
+  private readonly options: ClusterContext['options'];
   private readonly recoveryTime: number;
   private trustedFrom = 0;
   /** The node whose clock was last beyond the drift bound, with its drift. */
@@ -20,23 +20,14 @@ export class ClockTrust implements ClusterMonitor {
 
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
-    this.driftPpm = context.options.clockDriftPpm;
+    this.options = context.options;
     // No lease and no guard lasts longer than this.
     this.recoveryTime = 2 * context.options.heartbeatTimeout;
   }
 
   /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(context: ClusterContext, view: View): ClockTrust {
-    const known = instances.get(view) ?? new ClockTrust(context, view);
-    instances.set(view, known);
-    return known;
-  }
-
-  /**
-   * Whether all clocks have been within the drift bound for so long that every lease from before has expired.
-   */
-  private get areRatesTrusted(): boolean {
-    return this.view.now >= this.trustedFrom;
+    return instances.getOrInsertComputed(view, () => new ClockTrust(context, view));
   }
 
   /**
@@ -44,16 +35,21 @@ export class ClockTrust implements ClusterMonitor {
    * or guard lasts.
    */
   get isTrusted(): boolean {
-    if (!this.areRatesTrusted) return false;
-    for (const until of this.stopped.values()) if (this.view.now < until + this.recoveryTime) return false;
-    return true;
+    return this.problem === null;
+  }
+
+  /** A sentence to append to the message about a stale read, if a faulty clock can explain it, or else an empty text. */
+  get hint(): string {
+    const problem = this.options.reads === 'lease' ? this.problem : null;
+    if (problem === null) return '';
+    return ` Leases rely on clocks, but ${problem}: with \`reads: read-index\`, reads do not depend on them.`;
   }
 
   /** A description of the clock that has recently broken a lease's assumptions, or null if there is none. */
-  get problem(): string | null {
-    if (!this.areRatesTrusted && this.drifting !== null) {
+  private get problem(): string | null {
+    if (this.view.now < this.trustedFrom && this.drifting !== null) {
       const { node, ppm } = this.drifting;
-      return `the clock of ${this.view.name(node)} runs ${Math.abs(ppm)} ppm too ${ppm > 0 ? 'fast' : 'slow'}, and clockDriftBound is ${this.driftPpm} ppm`;
+      return `the clock of ${this.view.name(node)} runs ${Math.abs(ppm)} ppm too ${ppm > 0 ? 'fast' : 'slow'}, and clockDriftBound is ${this.options.clockDriftPpm} ppm`;
     }
     for (const [name, until] of this.stopped) {
       if (this.view.now < until + this.recoveryTime) return `the clock of ${name} stopped`;
@@ -80,7 +76,7 @@ export class ClockTrust implements ClusterMonitor {
       if (!view.isMember(node)) continue;
       const ppm = view.driftPpm(node);
       // A clock beyond the bound stays so until the conditions change again.
-      if (ppm > this.driftPpm || ppm < -this.driftPpm) {
+      if (Math.abs(ppm) > this.options.clockDriftPpm) {
         this.trustedFrom = Infinity;
         this.drifting = { node, ppm };
         return;
@@ -88,15 +84,4 @@ export class ClockTrust implements ClusterMonitor {
     }
     if (this.trustedFrom === Infinity) this.trustedFrom = view.now + this.recoveryTime;
   }
-}
-
-/**
- * Returns a hint to append to the message about a stale read, if it was served by a lease while a clock was
- * faulty. Otherwise returns an empty string.
- */
-export function leaseHint(trust: ClockTrust, byLease: boolean): string {
-  const problem = byLease ? trust.problem : null;
-  return problem === null
-    ? ''
-    : ` Leases rely on clocks, but ${problem}: with \`reads: read-index\`, reads do not depend on them.`;
 }

@@ -1,7 +1,7 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import { asController, asMember } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterMonitor, View } from '../cluster.ts';
+import type { ClusterMonitor, MemberState, View } from '../cluster.ts';
 
 /** A node's current term as leader. */
 export interface Leadership {
@@ -32,9 +32,7 @@ export class Leaders implements ClusterMonitor {
 
   /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(view: View): Leaders {
-    const known = instances.get(view) ?? new Leaders(view);
-    instances.set(view, known);
-    return known;
+    return instances.getOrInsertComputed(view, () => new Leaders(view));
   }
 
   /** The leader of each term so far. Only a view of a single cluster has one sequence of terms. */
@@ -86,17 +84,27 @@ export class Leaders implements ClusterMonitor {
   }
 }
 
+/** A running node whose role is leader, in any term. */
+export interface RunningLeader {
+  readonly node: NodeIndex;
+  readonly state: MemberState;
+  readonly role: Extract<MemberState['role'], { kind: 'leader' }>;
+}
+
+/** Returns the running leaders, including paused ones. */
+export function leadersIn(view: View): RunningLeader[] {
+  const leaders: RunningLeader[] = [];
+  for (let node = 0; node < view.nodeCount; node += 1) {
+    const state = asMember(view.state(node));
+    if (state?.role.kind === 'leader') leaders.push({ node, state, role: state.role });
+  }
+  return leaders;
+}
+
 /** Returns the running node that leads in the highest term, or -1. `cluster` limits the search to its controllers. */
 export function currentLeader(view: View, cluster?: number): NodeIndex {
-  let leader = -1;
-  let highest = -1;
-  for (let node = 0; node < view.nodeCount; node += 1) {
-    const state = view.state(node);
-    const member = asMember(state);
-    if (member?.role.kind !== 'leader' || member.durable.term <= highest) continue;
-    if (cluster !== undefined && asController(state)?.cluster !== cluster) continue;
-    highest = member.durable.term;
-    leader = node;
-  }
-  return leader;
+  const latest = leadersIn(view)
+    .sort((a, b) => b.state.durable.term - a.state.durable.term)
+    .find(({ node }) => cluster === undefined || asController(view.state(node))?.cluster === cluster);
+  return latest?.node ?? -1;
 }

@@ -1,4 +1,5 @@
-import type { RemovedMember, LogIndex } from '../../../core/raft/index.ts';
+import { dequal } from 'dequal';
+import type { LogIndex } from '../../../core/raft/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type {
   ClusterEntry,
@@ -55,58 +56,56 @@ export function configurationsIn({ log, snapshot }: Image): readonly Configurati
   return found;
 }
 
-type Command = (ClusterEntry & { kind: 'command' })['command'];
-
-/**
- * Returns whether two entries are equal. Members share entries by reference, so the contents rarely need to
- * be compared.
- */
-export function sameEntry(a: ClusterEntry, b: ClusterEntry): boolean {
-  if (a === b) return true;
-  if (a.term !== b.term) return false;
-  switch (a.kind) {
-    case 'noop':
-    case 'open-session':
-      return a.kind === b.kind;
-    case 'command': {
-      if (b.kind !== 'command' || a.session !== b.session || a.sequence !== b.sequence) return false;
-      return sameCommand(a.command, b.command);
-    }
-    case 'configuration':
-      return (
-        b.kind === 'configuration' && sameMembers(a.members, b.members) && sameRemoved(a.removed, b.removed)
-      );
+/** Returns the latest configuration up to the index `last`, from the log or else from the snapshot. */
+export function latestConfiguration({ log, snapshot }: Image, last = lastIndexOf(log)): Configuration {
+  const floor = Math.max(log.baseIndex, snapshot.index);
+  for (let index = Math.min(last, lastIndexOf(log)); index > floor; index -= 1) {
+    const entry = entryOf(log, index);
+    if (entry?.kind === 'configuration') return { index, members: entry.members };
   }
+  return snapshot.configuration;
 }
 
-/** Returns whether two lists have the same removed incarnations, in the same order. */
-export function sameRemoved(a: readonly RemovedMember[], b: readonly RemovedMember[]): boolean {
-  return (
-    a.length === b.length &&
-    a.every((each, i) => each.id === b[i]?.id && each.incarnation === b[i]?.incarnation)
-  );
+/** The index and the term of a log's last entry, as a candidate states them. */
+export interface LogEnd {
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+}
+
+/** Returns the end of a log. */
+export function endOf(log: ClusterLog): LogEnd {
+  return { lastIndex: lastIndexOf(log), lastTerm: termOf(log, lastIndexOf(log)) };
+}
+
+/** Returns whether a log is at least as up to date as another (Raft paper, section 5.4.1). */
+export function isUpToDate({ lastIndex, lastTerm }: LogEnd, other: LogEnd): boolean {
+  return lastTerm > other.lastTerm || (lastTerm === other.lastTerm && lastIndex >= other.lastIndex);
 }
 
 /** Returns whether two lists have the same members with the same suffrage, in the same order. */
 export function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
-  if (a === b) return true;
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i += 1) {
-    const left = a[i];
-    const right = b[i];
-    if (left === undefined || right === undefined) return false;
-    if (left.id !== right.id || left.incarnation !== right.incarnation || left.suffrage !== right.suffrage) {
-      return false;
-    }
-  }
-  return true;
+  return a === b || dequal(a, b);
 }
 
-/** Returns the number of voters among the members. */
-export function votersIn(members: readonly Member[]): number {
+/** Returns the number of voters among the members, or of those for which `counts` holds. */
+export function votersIn(members: readonly Member[], counts?: (voter: Member) => boolean): number {
   let voters = 0;
-  for (let i = 0; i < members.length; i += 1) if (members[i]?.suffrage === 'voter') voters += 1;
+  for (const member of members) if (member.suffrage === 'voter' && counts?.(member) !== false) voters += 1;
   return voters;
+}
+
+/** Returns whether `counts` holds for a majority of the voters among the members. */
+export function holdsForMajority(members: readonly Member[], counts: (voter: Member) => boolean): boolean {
+  return votersIn(members, counts) >= majorityOf(members);
+}
+
+/** Returns the highest value that a majority of the voters has reached, or undefined if there are no voters. */
+export function reachedByMajority(
+  members: readonly Member[],
+  valueOf: (voter: Member) => number,
+): number | undefined {
+  const values = members.filter(({ suffrage }) => suffrage === 'voter').map(valueOf);
+  return values.sort((a, b) => b - a)[majorityOf(members) - 1];
 }
 
 /** Returns the smallest number of voters that is a majority. */
@@ -116,11 +115,7 @@ export function majorityOf(members: readonly Member[]): number {
 
 /** Returns the member with this id, or undefined. */
 export function memberOf(configuration: Configuration, id: number): Member | undefined {
-  const members = configuration.members;
-  for (let i = 0; i < members.length; i += 1) {
-    const member = members[i];
-    if (member !== undefined && member.id === id) return member;
-  }
+  for (const member of configuration.members) if (member.id === id) return member;
   return undefined;
 }
 
@@ -169,30 +164,7 @@ export function describeMembers(members: readonly Member[], nodes: Names): strin
     .join(', ');
 }
 
-/** Returns whether two commands are equal. Commands are flat, so comparing their fields is enough. */
-function sameCommand(a: Command, b: Command): boolean {
-  switch (a.kind) {
-    case 'put':
-      return b.kind === 'put' && a.key === b.key && a.value === b.value;
-    case 'cas':
-      return b.kind === 'cas' && a.key === b.key && a.value === b.value && a.expected === b.expected;
-    case 'status':
-      return (
-        b.kind === 'status' &&
-        a.node === b.node &&
-        a.incarnation === b.incarnation &&
-        a.online === b.online &&
-        a.cause === b.cause &&
-        a.evidenceAge === b.evidenceAge
-      );
-    case 'bound':
-      return (
-        b.kind === 'bound' && a.node === b.node && a.incarnation === b.incarnation && a.address === b.address
-      );
-  }
-}
-
-function describeCommand(command: Command, nodes: Names): string {
+function describeCommand(command: (ClusterEntry & { kind: 'command' })['command'], nodes: Names): string {
   if (command.kind === 'bound') return `${nodes.name(command.node)} bound at ${command.address}`;
   if (command.kind !== 'status') return `${command.kind} ${command.key} ${command.value}`;
   return `status of ${nodes.name(command.node)}: ${command.online ? 'online' : 'offline'}`;
@@ -212,16 +184,9 @@ export function settledConfiguration({
   raft,
   settled,
 }: Pick<ControllerState, 'raft' | 'settled'>): Configuration {
-  const { configuration, durable, commit } = raft;
-  const { log, snapshot } = durable;
-  const known = Math.max(commit, settled);
+  const known = Math.max(raft.commit, settled);
   // The active configuration is the latest one.
-  if (configuration.index <= known) return configuration;
-  for (let index = Math.min(known, log.baseIndex + log.length); index > log.baseIndex; index -= 1) {
-    const entry = entryOf(log, index);
-    if (entry?.kind === 'configuration') return { index, members: entry.members };
-  }
-  return snapshot.configuration;
+  return raft.configuration.index <= known ? raft.configuration : latestConfiguration(raft.durable, known);
 }
 
 /**
@@ -232,11 +197,8 @@ export function settledConfiguration({
 export function inheritedBacklog({ role, configuration, durable, fixed }: MemberState): LogIndex | null {
   // A leader without an entry of its own term never commits, so there is nothing to wait for.
   if (role.kind !== 'leader' || role.firstIndex > lastIndexOf(durable.log)) return null;
-  const { members } = configuration;
-  const held = members
-    .filter(({ suffrage }) => suffrage === 'voter')
-    .map(({ id }) => (id === fixed.self ? lastIndexOf(durable.log) : (role.progress[id]?.match ?? 0)))
-    .sort((one, other) => other - one);
-  const replicated = held[majorityOf(members) - 1] ?? 0;
+  const heldBy = ({ id }: Member): LogIndex =>
+    id === fixed.self ? lastIndexOf(durable.log) : (role.progress[id]?.match ?? 0);
+  const replicated = reachedByMajority(configuration.members, heldBy) ?? 0;
   return replicated < role.firstIndex ? replicated : null;
 }

@@ -33,8 +33,7 @@ export class OpenRequests implements ClusterMonitor {
 
   /** Returns the shared instance of a run, and adds a listener to it. A monitor must list it in its `parts`. */
   static of(view: View, listener: RequestListener): OpenRequests {
-    const known = instances.get(view) ?? new OpenRequests(view);
-    instances.set(view, known);
+    const known = instances.getOrInsertComputed(view, () => new OpenRequests(view));
     known.listeners.push(listener);
     return known;
   }

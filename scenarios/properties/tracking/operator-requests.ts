@@ -84,9 +84,7 @@ export class OperatorRequests implements ClusterMonitor {
 
   /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(view: View): OperatorRequests {
-    const known = instances.get(view) ?? new OperatorRequests(view);
-    instances.set(view, known);
-    return known;
+    return instances.getOrInsertComputed(view, () => new OperatorRequests(view));
   }
 
   onRequest(recipient: number, request: number, body: ClusterTypes['Request']): void {

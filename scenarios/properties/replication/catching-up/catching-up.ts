@@ -5,6 +5,7 @@ import { Checker, familyOf } from '../../checker.ts';
 import type { ClusterContext, Member, MemberState, Reporter, View } from '../../cluster.ts';
 import { declared, eventually } from '../../declaration.ts';
 import type { Wait } from '../../time/waits.ts';
+import { leadersIn } from '../../tracking/leaders.ts';
 import { hasMember, isActiveAs, lastIndexOf } from '../../tracking/log-reading.ts';
 
 const CATCHING_UP = declared({ tier: 'guarantee', subject: 'replication' }, [
@@ -27,12 +28,9 @@ class CatchUpMonitor extends Checker {
     if (!isLivenessChecked(context)) return;
     const bound = progressWithin(context);
     this.waits.every(bound, () => {
-      for (let leader = 0; leader < view.nodeCount; leader += 1) {
-        const state = this.stateOf(leader);
-        if (state?.role.kind !== 'leader') continue;
+      for (const { node, state } of leadersIn(view))
         for (const member of state.configuration.members)
-          this.waits.start(this.expectProgress(leader, state, member, bound));
-      }
+          this.waits.start(this.expectProgress(node, state, member, bound));
     });
   }
 

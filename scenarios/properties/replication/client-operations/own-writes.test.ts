@@ -6,11 +6,11 @@ testCases(
   { retry: { kind: 'read', tag: 1 }, response: { kind: 'answer', tag: 1, index: 4 } },
   (s, { world, report }) => {
     const writes = new OwnWrites(s.context, world, report);
-    for (const index of [5, 3]) writes.onDeliver(4, 0, partial({ kind: 'result', index }));
-    writes.onSend(4, partial({ kind: 'read', tag: 1 }));
-    writes.onDeliver(4, 0, partial({ kind: 'result', index: 9 }));
-    writes.onSend(4, partial(s.retry));
-    writes.onDeliver(4, 0, partial(s.response));
+    for (const index of [5, 3]) writes.onDeliver(0, 4, partial({ kind: 'result', index }));
+    writes.onSend(4, 0, partial({ kind: 'read', tag: 1 }));
+    writes.onDeliver(0, 4, partial({ kind: 'result', index: 9 }));
+    writes.onSend(4, 0, partial(s.retry));
+    writes.onDeliver(0, 4, partial(s.response));
   },
   [
     [

@@ -1,69 +1,41 @@
-import { ClockTrust, leaseHint } from '../../tracking/clock-trust.ts';
-import type { Payload, Reporter, View, ClusterContext } from '../../cluster.ts';
+import { Checker } from '../../checker.ts';
+import type { Payload } from '../../cluster.ts';
+import { ClockTrust } from '../../tracking/clock-trust.ts';
 
 /**
- * Checks read-your-writes: a read that a client sends after its own write was acknowledged reflects that
- * write. Reads are identified by their tags.
+ * Checks read-your-writes: a read that a client sends after its own write was acknowledged reflects that write. No fault
+ * exempts it, but a client that restarts forgets its writes.
  */
-export class OwnWrites {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly trust: ClockTrust;
-  /** Whether reads can rely on leases, and therefore on clocks. */
-  private readonly byLease: boolean;
+export class OwnWrites extends Checker {
+  readonly sendsOf = ['read'];
+  readonly deliversOf = ['result', 'answer'];
+  private readonly trust = this.use(ClockTrust.of(this.context, this.view));
   /** By client: the highest index of a write that was acknowledged to it. */
-  private readonly known: number[] = [];
-  /** By client: the number (tag) that identifies its current read request, and that retries repeat. */
-  private readonly tags: number[] = [];
-  /** By client: the index of its last acknowledged write when it first sent its current read. */
-  private readonly floors: number[] = [];
+  private readonly written: number[] = [];
+  /** By client: the tag of its current read, which retries repeat, and the value of `written` when it first sent that. */
+  private readonly reads: ({ readonly tag: number; readonly floor: number } | undefined)[] = [];
 
-  constructor(context: ClusterContext, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.trust = ClockTrust.of(context, view);
-    this.byLease = context.options.reads === 'lease';
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      this.known.push(0);
-      this.tags.push(-1);
-      this.floors.push(0);
-    }
+  onSend(client: number, _to: number, payload: Payload): void {
+    if (payload.kind === 'read' && this.reads[client]?.tag !== payload.tag)
+      this.reads[client] = { tag: payload.tag, floor: this.written[client] ?? 0 };
   }
 
-  /**
-   * Records the start of a client's read. A retry, which has the same request number (tag), is the same read.
-   */
-  onSend(client: number, payload: Payload): void {
-    if (payload.kind !== 'read' || this.tags[client] === payload.tag) return;
-    this.tags[client] = payload.tag;
-    this.floors[client] = this.known[client] ?? 0;
-  }
-
-  /** Records an acknowledged write, or checks the response to a read. */
-  onDeliver(client: number, from: number, payload: Payload): void {
-    if (payload.kind === 'result') {
-      if (payload.index > (this.known[client] ?? 0)) this.known[client] = payload.index;
-    } else if (payload.kind === 'answer' && payload.tag === this.tags[client]) {
-      this.checkRead(client, from, payload.index);
-    }
-  }
-
-  /** Forgets the writes of a client that has restarted. */
-  onStart(client: number): void {
-    this.known[client] = 0;
-    this.tags[client] = -1;
-  }
-
-  private checkRead(client: number, from: number, index: number): void {
-    const floor = this.floors[client] ?? 0;
-    if (floor > 0) this.report.exercise('read-your-writes');
-    if (index >= floor) return;
-    this.report.violate('read-your-writes', {
-      node: from,
+  onDeliver(from: number, client: number, payload: Payload): void {
+    if (payload.kind === 'result') this.written[client] = Math.max(payload.index, this.written[client] ?? 0);
+    const read = this.reads[client];
+    if (payload.kind !== 'answer' || payload.tag !== read?.tag) return;
+    if (read.floor > 0) this.report.exercise('read-your-writes');
+    if (payload.index >= read.floor) return;
+    this.violate('read-your-writes', from, {
       others: [client],
-      message: `${this.view.name(client)} reads a state from ${this.view.name(from)} that does not include its own earlier write.${leaseHint(this.trust, this.byLease)}`,
-      expected: `a state at ${floor} or later`,
-      seen: `the state at ${index}`,
+      message: `${this.name(client)} reads a state from ${this.name(from)} that does not include its own earlier write.${this.trust.hint}`,
+      expected: `a state at ${read.floor} or later`,
+      seen: `the state at ${payload.index}`,
     });
+  }
+
+  onStart(client: number): void {
+    this.written[client] = 0;
+    this.reads[client] = undefined;
   }
 }

@@ -1,12 +1,13 @@
+import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { LogIndex } from '../../../../core/raft/index.ts';
-import { asMember } from '../../../nodes/raft-cluster/types.ts';
-import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../bounds.ts';
+import { entryWithin, leaderReturnsWithin } from '../../bounds.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
+import type { MemberState } from '../../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../../tracking/log-reading.ts';
-import type { Connectivity } from '../../availability/connectivity.ts';
-import { Waits } from '../../time/waits.ts';
 import type { Wait } from '../../time/waits.ts';
+import { Checker } from '../../checker.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 
 /**
  * The fraction by which a response deadline is extended in case the member's clock is slow. A fault slows a
@@ -30,50 +31,18 @@ const SLACK = 10;
  * bound therefore restarts as long as the entries before the request are applied at the rate that the
  * settings allow.
  */
-export class ResponseDeadlines {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly bound: number;
-  /**
-   * The number of log entries ahead of a request that a member must apply before the request's deadline for
-   * that deadline to be extended.
-   */
-  private readonly minProgress: number;
-  private readonly isChecked: boolean;
-  private readonly connectivity: Connectivity;
-  private readonly waits: Waits;
+export class ResponseDeadlines extends Checker {
+  private readonly isChecked = this.checksLiveness('answered');
   /** The true time of the last change of a link, a clock or a node, which restarts every deadline. */
   private changedAt: Micros = 0;
 
-  /**
-   * Creates the checker. `timeout` is the configured timeout for its kind of request, by the member's own
-   * clock.
-   */
-  constructor(
-    context: ClusterContext,
-    timeout: Micros,
-    view: View,
-    report: Reporter,
-    connectivity: Connectivity,
-  ) {
-    this.view = view;
-    this.report = report;
-    this.connectivity = connectivity;
-    this.waits = new Waits(view, report, connectivity);
-    const { leaderLeaseTimeout, electionTimeout } = context.options;
-    const longest = Math.ceil(timeout * (1 + MAX_DRIFT));
-    this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
-    this.minProgress = Math.floor(this.bound / (SLACK * entryWithin(context)));
-    const exemptions = livenessExemptions(context);
-    this.isChecked = exemptions.length === 0;
-    if (!this.isChecked) report.exempt?.('answered', exemptions.join(', '));
+  onRequest(node: number, id: number, { kind }: ClusterTypes['Request']): void {
+    // An API outage is a fault that is delivered as a request, and has no response.
+    if (this.isChecked && this.view.isMember(node) && kind !== 'api-outage')
+      this.waits.start(this.expectResponse(node, id, kind), id);
   }
 
-  onRequest(node: number, id: number, kind: string): void {
-    if (this.isChecked) this.waits.start(this.expectResponse(node, id, kind), id);
-  }
-
-  onResponse(id: number): void {
+  onRespond(_node: number, id: number): void {
     if (this.waits.cancel(id)) this.report.exercise('answered');
   }
 
@@ -81,20 +50,31 @@ export class ResponseDeadlines {
     this.changedAt = this.view.now;
   }
 
+  private boundOf(kind: string): Micros {
+    const { controller, options } = this.context;
+    let timeout = controller?.forwarding === true ? 2 * FORWARD_TIMEOUT : 0;
+    if (controller !== undefined && ['join', 'operate', 'init'].includes(kind))
+      timeout = Math.max(controller.join.timeout, controller.operate.timeout);
+    const forRaft =
+      leaderReturnsWithin(this.context) + options.leaderLeaseTimeout + 2 * options.electionTimeout;
+    return forRaft + Math.ceil(timeout * (1 + MAX_DRIFT));
+  }
+
   private *expectResponse(node: number, request: number, kind: string): Wait {
     const { view } = this;
-    let [since, before] = [view.now, asMember(view.state(node))];
+    const bound = this.boundOf(kind);
+    const enough = Math.floor(bound / (SLACK * entryWithin(this.context)));
+    let [since, before] = [view.now, this.stateOf(node)];
     const ahead = before === undefined ? 0 : lastIndexOf(before.durable.log);
     for (;;) {
-      yield* this.waits.whileUp(node, since + this.bound);
-      const state = asMember(view.state(node));
+      yield* this.waits.whileUp(node, since + bound);
+      const state = this.stateOf(node);
       if (this.changedAt > since) since = this.changedAt;
-      else if (this.hasQueueMoved(ahead, before, state) || !this.hasClearConditions(node))
+      else if (hasQueueMoved(ahead, enough, before, state) || !this.hasClearConditions(node))
         [since, before] = [view.now, state];
       else
-        return this.report.violate('answered', {
-          node,
-          message: `${view.name(node)} has left a request (${kind}) unanswered for ${this.bound} µs, although it is running and nothing has changed.`,
+        return this.violate('answered', node, {
+          message: `${this.name(node)} has left a request (${kind}) unanswered for ${bound} µs, although it is running and nothing has changed.`,
           expected: 'a response or a refusal',
           since,
           request,
@@ -106,39 +86,28 @@ export class ResponseDeadlines {
     }
   }
 
-  /** Returns whether a member has made enough progress with the entries up to the index `ahead`, which precede a request. */
-  private hasQueueMoved(
-    ahead: LogIndex,
-    before: MemberState | undefined,
-    after: MemberState | undefined,
-  ): boolean {
-    return PROGRESS_MEASURES.some((progressOf) => {
-      const queued = ahead - progressOf(before);
-      return (
-        queued > 0 &&
-        progressOf(after) - progressOf(before) >= Math.max(1, Math.min(queued, this.minProgress))
-      );
-    });
-  }
-
   /**
    * Returns whether the node keeps up, no other member is paused, and each of its links either works or is
    * broken.
    */
   private hasClearConditions(node: number): boolean {
     const { view, connectivity } = this;
-    if (!connectivity.keepsUp(node)) return false;
-    for (let other = 0; other < view.nodeCount; other += 1) {
-      if (other === node || !view.isMember(other)) continue;
-      if (!this.isClear(node, other) || !this.isClear(other, node)) return false;
-      if (view.isPaused(other)) return false;
-    }
-    return true;
+    const isClear = (from: number, to: number): boolean =>
+      connectivity.linkCondition(from, to) !== 'degraded';
+    const others = memberNodes(view).filter((other) => other !== node);
+    return (
+      connectivity.keepsUp(node) &&
+      others.every((other) => isClear(node, other) && isClear(other, node) && !view.isPaused(other))
+    );
   }
+}
 
-  private isClear(from: number, to: number): boolean {
-    return this.connectivity.linkCondition(from, to) !== 'degraded';
-  }
+/** Returns whether a member has got through the entries up to the index `ahead`, which precede a request, or through `enough` of them. */
+function hasQueueMoved(ahead: LogIndex, enough: number, before?: MemberState, after?: MemberState): boolean {
+  return PROGRESS_MEASURES.some((progressOf) => {
+    const queued = ahead - progressOf(before);
+    return queued > 0 && progressOf(after) - progressOf(before) >= Math.max(1, Math.min(queued, enough));
+  });
 }
 
 /**

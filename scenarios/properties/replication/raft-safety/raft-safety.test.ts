@@ -8,8 +8,9 @@ import { Durability } from './commitment/durability.ts';
 import { KnownLeaders } from './elections/known-leaders.ts';
 import { Resends } from './logs/resends.ts';
 import { raftSafety } from './raft-safety.ts';
-import { CommitTracker, ReleasedStates } from './released-states.ts';
-import { SavedImages } from './saved-images.ts';
+import { CommittedLog } from './commitment/committed-log.ts';
+import { VoteLedger } from './elections/vote-ledger.ts';
+import { Voting } from './elections/voting.ts';
 
 const DISK = preparedDisk(0);
 const STATE = follower(0, DISK);
@@ -35,26 +36,35 @@ it.each<[string, string[], (b: MonitorFixture) => unknown]>([
   ['two blank starts', ['onDiskLost'], (b) => b.stop(0).start(0).stop(0).start(0)],
   [
     'a new incarnation',
-    ['onSave', 'onNewIncarnation'],
+    ['onDiskLost', 'onSave', 'onStart'],
     (b) => b.step(0, patched(STATE, { 'durable.incarnation': 9 })),
   ],
-  ['a vote', ['onSend'], (b) => b.send(0, 1, partial({ kind: 'vote' }))],
-  ['a snapshot', ['onSend', 'onSend'], (b) => b.send(0, 1, partial({ kind: 'snapshot' }))],
-  ['a known commit index', ['onSend', 'onSend'], (b) => b.send(0, 1, partial({ kind: 'append', commit: 1 }))],
+  ['a vote', ['onRequestSent', 'checkVoteRequest'], (b) => b.send(0, 1, partial({ kind: 'vote' }))],
+  ['a pre-vote', ['onRequestSent'], (b) => b.send(0, 1, partial({ kind: 'vote', preVote: true }))],
+  ['a snapshot', ['checkTerm', 'onSend'], (b) => b.send(0, 1, partial({ kind: 'snapshot' }))],
+  [
+    'a known commit index',
+    ['checkTerm', 'onSend'],
+    (b) => b.send(0, 1, partial({ kind: 'append', commit: 1 })),
+  ],
   [
     'a new commit index',
-    ['onSend', 'onSend', 'onUnreleasedCommit'],
+    ['checkTerm', 'onSend', 'commitFromHistory'],
     (b) => b.send(0, 1, partial({ kind: 'append', commit: 2 })),
   ],
-  ['a response', ['onSend', 'checkResponse'], (b) => b.send(0, 1, partial({ kind: 'append-response' }))],
+  [
+    'a response',
+    ['checkResponse', 'checkResponse'],
+    (b) => b.send(0, 1, partial({ kind: 'append-response' })),
+  ],
 ])('passes %s to exactly %j', (_, expected, act) => {
   const fixture = new MonitorFixture(raftSafety(context)).start(0, DISK, STATE);
   const calls: string[] = [];
-  recordCalls(calls, Durability, 'onDiskLost', 'onSend');
-  recordCalls(calls, SavedImages, 'onSave');
-  recordCalls(calls, ReleasedStates, 'onStart', 'onStep', 'onNewIncarnation');
+  recordCalls(calls, Durability, 'onDiskLost', 'checkTerm', 'checkVoteRequest', 'checkResponse');
+  recordCalls(calls, VoteLedger, 'onSave');
+  recordCalls(calls, Voting, 'onStart', 'onRequestSent');
   recordCalls(calls, Resends, 'onSend');
-  recordCalls(calls, CommitTracker, 'onUnreleasedCommit');
+  recordCalls(calls, CommittedLog, 'commitFromHistory');
   recordCalls(calls, KnownLeaders, 'checkResponse');
   act(fixture);
   expect(calls).toEqual(expected);

@@ -1,150 +1,103 @@
 import type { Input } from '../../../../sim/index.ts';
 import { asImage, asMember, asRaftRequest, asRaftResponse } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type {
-  ClusterContext,
-  ClusterFamily,
-  ClusterMonitor,
-  Payload,
-  Reporter,
-  View,
-} from '../../cluster.ts';
-import type { SafetyContext } from './safety-context.ts';
+import { familyOf } from '../../checker.ts';
+import type { Payload } from '../../cluster.ts';
+import { RAFT_MESSAGES } from '../../steps/step.ts';
 import { Checkers } from './checkers.ts';
+import { recordCommitOfStopped, recordUnreleasedCommit } from './commits.ts';
 import { RAFT_SAFETY } from './properties.ts';
-import { CommitTracker, ReleasedStates } from './released-states.ts';
-import { SavedImages } from './saved-images.ts';
+import { checkFirstState, checkStep } from './released-states.ts';
+import { checkSave } from './saved-images.ts';
 
 type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
-
-/**
- * Returns the family of Raft's safety properties (requirement S0.7), whose checkers share one model of the
- * run.
- */
-export function raftSafety(context: ClusterContext): ClusterFamily {
-  return {
-    name: 'raft-safety',
-    properties: RAFT_SAFETY,
-    monitor: (view, report) => new RaftSafetyMonitor(context, view, report),
-  };
-}
 
 /**
  * Detects changes by comparing references, and notifies the checkers concerned, so that a heartbeat costs
  * only a few comparisons.
  *
  * Logs, terms and votes are read from the disk images as they become durable. Commit index, applied index,
- * role and progress are read from the released states. Memory grows with the members, the pending requests,
+ * role and progress are read from the released states. Memory grows with the members, the elections, the pending requests,
  * and the indices above the lowest base of any log (at most 65,536).
  */
-class RaftSafetyMonitor implements ClusterMonitor {
+class RaftSafetyMonitor extends Checkers {
   readonly stepsOf = ['raft', 'contact', 'progress'];
-  readonly sendsOf = [
-    'append',
-    'append-response',
-    'snapshot',
-    'timeout-now',
-    'vote',
-    'vote-response',
-    'forward',
-  ];
+  readonly sendsOf = [...RAFT_MESSAGES, 'forward'];
   readonly deliversOf = ['forward'];
-  readonly parts: readonly ClusterMonitor[];
-  private readonly safety: SafetyContext;
-  private readonly checkers: Checkers;
-  private readonly images: SavedImages;
-  private readonly commits: CommitTracker;
-  private readonly states: ReleasedStates;
-
-  constructor(context: ClusterContext, view: View, report: Reporter) {
-    this.checkers = new Checkers(context, view, report);
-    this.parts = [this.checkers.trust];
-    this.safety = this.checkers.safety;
-    this.images = new SavedImages(this.checkers);
-    this.commits = new CommitTracker(this.checkers);
-    this.states = new ReleasedStates(this.checkers, this.commits);
-  }
 
   onStart(node: number): void {
-    if (this.safety.isMember[node] !== true) return;
-    // The disk may have been prepared before the first start, or have been wiped or found corrupt since the
-    // last one.
-    const disk = this.safety.view.durable(node);
-    this.safety.bootstraps.record(disk);
-    const image = asImage(disk);
-    const held = this.safety.images[node];
-    if (held !== undefined && held.incarnation !== image?.incarnation)
-      this.checkers.durability.onDiskLost(node, held);
-    if (image === undefined) this.safety.images[node] = undefined;
-    else if (image !== held) this.images.onSave(node, held, image);
+    if (this.isMember[node] !== true) return;
+    // The disk may have been prepared before the first start, or have been wiped or found corrupt since the last one.
+    const disk = this.view.durable(node);
+    this.recordBootstrap(disk);
+    checkSave(this, node, asImage(disk));
   }
 
   onStop(node: number): void {
-    const { checkers } = this;
-    if (this.safety.isMember[node] !== true) return;
-    this.commits.onStop(node);
-    checkers.replication.onLeadershipLost(node);
-    checkers.logs.onStop(node);
-    checkers.configurations.onStop(node);
-    checkers.guarantees.onStop(node);
-  }
-
-  onSaving(node: number): void {
-    this.checkers.stepClock.onSaving(node);
+    if (this.isMember[node] !== true) return;
+    recordCommitOfStopped(this, node);
+    this.logs.onStop(node);
+    this.configurations.onStop(node);
+    this.guarantees.onStop(node);
   }
 
   onDurable(node: number, _before: Durable | undefined, after: Durable): void {
-    if (this.safety.isMember[node] !== true) return;
-    this.checkers.stepClock.onDurable(node);
-    this.safety.bootstraps.record(after);
-    const held = this.safety.images[node];
-    const image = asImage(after);
-    if (image !== held) this.images.onSave(node, held, image);
+    if (this.isMember[node] !== true) return;
+    this.recordBootstrap(after);
+    checkSave(this, node, asImage(after));
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
-    const { checkers } = this;
-    if (this.safety.isMember[node] !== true) return;
-    const now = asMember(after);
+    const now = this.isMember[node] === true ? asMember(after) : undefined;
     if (now === undefined) return;
     const was = asMember(before);
-    if (was === undefined) this.states.onStart(node, now);
-    else if (was !== now) {
-      if (was.durable.incarnation !== now.durable.incarnation) this.states.onNewIncarnation(node, now);
-      else this.states.onStep(node, was, now, input);
-    }
-    checkers.stepClock.onRelease(node);
+    // A controller that has joined or left a cluster is a new member, as after a restart with a new disk.
+    if (was?.durable.incarnation !== now.durable.incarnation) checkFirstState(this, node, now);
+    else if (was !== now) checkStep(this, node, was, now, input);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
-    const { checkers } = this;
-    if (this.safety.isMember[from] !== true) return;
-    checkers.durability.onSend(from, to, payload);
-    if (payload.kind === 'append' || payload.kind === 'snapshot') {
-      checkers.resends.onSend(from, to, payload);
-      if (payload.kind === 'append' && payload.commit > checkers.committed.last)
-        this.commits.onUnreleasedCommit(from, payload);
-    } else if (payload.kind === 'append-response') checkers.knownLeaders.checkResponse(from, to, payload);
-    else if (payload.kind === 'forward') checkers.guarantees.onForward(payload.request);
+    if (this.isMember[from] !== true) return;
+    const { kind } = payload;
+    if (kind === 'append' || kind === 'snapshot') {
+      this.durability.checkTerm(from, payload);
+      this.resends.onSend(from, to, payload);
+      if (kind === 'append' && payload.commit > this.committed.last)
+        recordUnreleasedCommit(this, from, payload);
+    } else if (kind === 'append-response') {
+      this.durability.checkResponse(from, to, payload);
+      this.knownLeaders.checkResponse(from, to, payload);
+    } else if (kind === 'vote') {
+      this.voting.onRequestSent(from, to, payload);
+      if (!payload.preVote) this.durability.checkVoteRequest(from, payload);
+    } else if (kind === 'vote-response') {
+      // A granted pre-vote names a term that does not exist yet.
+      if (payload.preVote && payload.granted) return this.voting.onPreVoteGranted(from, to, payload.term);
+      this.durability.checkTerm(from, payload);
+      if (payload.granted) this.votes.onVoteSent(from, to, payload.term);
+    } else if (kind === 'timeout-now') this.durability.checkTerm(from, payload);
+    else if (kind === 'forward') this.guarantees.onForward(payload.request);
   }
 
   onDeliver(_from: number, _to: number, payload: Payload): void {
-    if (payload.kind === 'forward') this.checkers.guarantees.onForwardDelivered(payload.request);
+    if (payload.kind === 'forward') this.guarantees.onForwardDelivered(payload.request);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    const request = asRaftRequest(body);
-    if (request !== undefined) this.checkers.guarantees.onRequest(node, id, request);
+    const request = this.isMember[node] === true ? asRaftRequest(body) : undefined;
+    if (request !== undefined) this.guarantees.onRequest(node, id, request);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (this.safety.isMember[node] !== true) return;
     const response = asRaftResponse(body);
-    if (response !== undefined) this.checkers.guarantees.onResponse(node, id, response);
+    if (response !== undefined) this.guarantees.onResponse(node, id, response);
   }
 
   onEnd(): void {
-    this.checkers.guarantees.checkLostDisks();
+    this.guarantees.writes.check();
   }
 }
+
+/** The family of Raft's safety properties (requirement S0.7). */
+export const raftSafety = familyOf('raft-safety', RAFT_SAFETY, RaftSafetyMonitor);

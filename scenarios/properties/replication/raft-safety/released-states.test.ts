@@ -1,7 +1,7 @@
 import { patched } from '../../../testing/patch.ts';
 import { follower } from '../../testing/builders.ts';
 import { LEADING, SILENT, testCases } from '../../testing/checker-cases.ts';
-import { CommitTracker, ReleasedStates } from './released-states.ts';
+import { checkStep } from './released-states.ts';
 
 const FOLLOWER = follower(0, LEADING.durable);
 const following = { before: FOLLOWER, after: FOLLOWER };
@@ -12,9 +12,9 @@ testCases(
   (s, bench) => {
     const { checkers } = bench;
     bench.commit(1);
-    checkers.configurations.onNewDisk(0, LEADING.durable);
+    checkers.configurations.restartFrom(0, LEADING.durable, Infinity);
     checkers.knownLeaders.checkBelief(2, patched(FOLLOWER, { leader: 1, 'durable.term': 9 }));
-    new ReleasedStates(checkers, new CommitTracker(checkers)).onStep(0, s.before, s.after, s.input);
+    checkStep(checkers, 0, s.before, s.after, s.input);
   },
   [
     [

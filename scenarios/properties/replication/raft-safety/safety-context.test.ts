@@ -12,8 +12,8 @@ testCases(
   'names a second cluster as the cause of a violation',
   { 'ctrl1.durable': bootstrapped(0, 5), 'ctrl2.durable': bootstrapped(1, 6), order: [0, 1] },
   ({ order }, { checkers, world }) => {
-    for (const node of order) checkers.safety.bootstraps.record(world.durable(node));
-    checkers.safety.violate('log-matching', 0, 'Wrong.', 'a', 'b');
+    for (const node of order) checkers.recordBootstrap(world.durable(node));
+    checkers.violate('log-matching', 0, { message: 'Wrong.', expected: 'a', seen: 'b' });
   },
   [
     [

@@ -3,14 +3,15 @@ import { patched } from '../../../testing/patch.ts';
 import type { Patch } from '../../../testing/patch.ts';
 import { follower, noop, preparedDisk, withEntries } from '../../testing/builders.ts';
 import { Bench, imageOf } from '../../testing/checker-cases.ts';
-import { SavedImages } from './saved-images.ts';
+import { checkSave } from './saved-images.ts';
 
 const LONG = withEntries(preparedDisk(0), ...Array.from({ length: 400 }, () => noop(2)));
 
 /** Lets ctrl1 compact its log up to 350, and returns the first index that the monitor still remembers. */
 function firstAfterCompaction({ checkers }: Bench): number {
   const log = { baseIndex: 350, baseTerm: 2, entries: LONG.log.entries.slice(349), length: 51 };
-  new SavedImages(checkers).onSave(0, LONG, patched(LONG, { log }));
+  checkers.images[0] = LONG;
+  checkSave(checkers, 0, patched(LONG, { log }));
   return checkers.committed.first;
 }
 
@@ -23,7 +24,7 @@ it.each<[number, Patch]>([
 ])("keeps the committed log from index %d if a peer's disk has %j", (expected, variation) => {
   const bench = new Bench();
   bench.commit(401, follower(0, LONG));
-  bench.checkers.safety.images.splice(1, 2, undefined, patched(imageOf(2), variation));
+  bench.checkers.images.splice(1, 2, undefined, patched(imageOf(2), variation));
   expect(firstAfterCompaction(bench)).toEqual(expected);
   expect(bench.lines).toEqual([]);
 });
@@ -33,6 +34,6 @@ it('keeps the entries that a member may still acknowledge to a client', () => {
   bench.commit(300, follower(0, LONG));
   bench.checkers.guarantees.onRequest(1, 1, { kind: 'open-session', tag: 1 });
   bench.commit(401, follower(0, LONG));
-  bench.checkers.safety.images.splice(1, 2, undefined, undefined);
+  bench.checkers.images.splice(1, 2, undefined, undefined);
   expect(firstAfterCompaction(bench)).toBe(300);
 });

@@ -32,8 +32,7 @@ export class StepRecorder implements ClusterMonitor {
 
   /** Returns the shared instance of a run, which calls `check` with each step. A monitor must list it in its `parts`. */
   static of(view: View, check: (step: Step) => void): StepRecorder {
-    const known = instances.get(view) ?? new StepRecorder(view);
-    instances.set(view, known);
+    const known = instances.getOrInsertComputed(view, () => new StepRecorder(view));
     known.listeners.push(check);
     return known;
   }

@@ -12,7 +12,7 @@ testCases(
   { indices: [3, 3], 'ctrl2.durable': undefined, 'ctrl3.durable.incarnation': 9 },
   (s, bench) => {
     bench.commit(4, s.ctrl1.state);
-    const writes = new AcknowledgedWrites(bench.checkers.safety, bench.checkers.committed);
+    const writes = new AcknowledgedWrites(bench.checkers);
     for (const index of s.indices) writes.record(partial({ session: index, sequence: 1 }), index);
     writes.check();
   },

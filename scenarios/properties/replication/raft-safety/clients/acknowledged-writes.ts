@@ -3,10 +3,13 @@ import type { Replicated } from '../../../../../core/controller/index.ts';
 import type { RaftRequest } from '../../../../../core/raft/index.ts';
 import { asImage } from '../../../../nodes/raft-cluster/types.ts';
 import type { Configuration, Image, Member } from '../../../cluster.ts';
-import { hasEntry, lastIndexOf, majorityOf } from '../../../tracking/log-reading.ts';
-import type { CommittedLog } from '../commitment/committed-log.ts';
-import { latestUpTo } from '../commitment/configurations.ts';
-import type { SafetyContext } from '../safety-context.ts';
+import {
+  hasEntry,
+  holdsForMajority,
+  latestConfiguration,
+  majorityOf,
+} from '../../../tracking/log-reading.ts';
+import { SafetyChecker } from '../safety-checker.ts';
 
 /** The hint that tells an operator how to keep lost disks from losing data. */
 const HINT =
@@ -17,20 +20,13 @@ const HINT =
  * the end of a run, so only lost disks, or members that wrongly believe that they were removed, can prevent
  * it. The cause does not matter: a fault plan that destroys too many disks also violates the property.
  */
-export class AcknowledgedWrites {
-  private readonly safety: SafetyContext;
-  private readonly committed: CommittedLog;
+export class AcknowledgedWrites extends SafetyChecker {
   /** By session: the highest acknowledged sequence number, so that a retry is not counted twice. */
   private readonly sessions = new Map<number, number>();
   private count = 0;
   /** The highest index of an acknowledged write. */
   private last = 0;
   private lastTerm = 0;
-
-  constructor(safety: SafetyContext, committed: CommittedLog) {
-    this.safety = safety;
-    this.committed = committed;
-  }
 
   /** Records an acknowledged command, which is committed at `index`. */
   record(command: RaftRequest<Replicated> & { readonly kind: 'command' }, index: number): void {
@@ -58,7 +54,7 @@ export class AcknowledgedWrites {
     // A member may already have a newer configuration, for which a majority remains.
     for (const image of images) {
       if (image === undefined || image.removed) continue;
-      const latest = latestUpTo(image, lastIndexOf(image.log));
+      const latest = latestConfiguration(image);
       if (latest.index > configuration.index && canServe(latest, images)) return;
     }
     this.reportLoss(configuration, images);
@@ -68,7 +64,7 @@ export class AcknowledgedWrites {
     const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter');
     const remaining = voters.filter((member) => hasOwnDisk(member, images));
     const withoutDisk = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
-    if (this.safety.mayBeWiped && withoutDisk.length > 0) return;
+    if (this.safety.context.isLaterCluster === true && withoutDisk.length > 0) return;
     const copies = remaining.filter(({ id }) => {
       const image = images[id];
       return image !== undefined && hasEntry(image, this.last, this.lastTerm);
@@ -82,13 +78,11 @@ export class AcknowledgedWrites {
       withoutDisk.length === 0
         ? 'too many members believe that they were removed.'
         : `the ${withoutDisk.length === 1 ? 'disk' : 'disks'} of ${this.names(withoutDisk)} ${withoutDisk.length === 1 ? 'was' : 'were'} lost. ${HINT}`;
-    this.safety.violate(
-      'acknowledged-is-durable',
-      withoutDisk[0]?.id ?? voters[0]?.id ?? 0,
-      `${outcome}: ${cause}`,
-      `at least ${majorityOf(configuration.members)} of the voters ${this.names(voters)} with their data`,
-      remaining.length === 0 ? 'none' : this.names(remaining),
-    );
+    this.violate('acknowledged-is-durable', withoutDisk[0]?.id ?? voters[0]?.id ?? 0, {
+      message: `${outcome}: ${cause}`,
+      expected: `at least ${majorityOf(configuration.members)} of the voters ${this.names(voters)} with their data`,
+      seen: remaining.length === 0 ? 'none' : this.names(remaining),
+    });
   }
 
   private names(members: readonly Member[]): string {
@@ -98,8 +92,7 @@ export class AcknowledgedWrites {
 
 /** Returns whether a majority of the voters still has the disks with which they became members. */
 function canServe({ members }: Configuration, images: readonly (Image | undefined)[]): boolean {
-  const remaining = members.filter((member) => member.suffrage === 'voter' && hasOwnDisk(member, images));
-  return remaining.length >= majorityOf(members);
+  return holdsForMajority(members, (voter) => hasOwnDisk(voter, images));
 }
 
 function hasOwnDisk(member: Member, images: readonly (Image | undefined)[]): boolean {

@@ -1,29 +1,27 @@
 // Properties: acknowledged-is-durable, read-index-sound, reads-return-the-state.
 import type { Replicated } from '../../../../../core/controller/index.ts';
 import type { RaftRequest, RaftResponse, Refusal } from '../../../../../core/raft/index.ts';
-import { leaseHint } from '../../../tracking/clock-trust.ts';
-import type { ClockTrust } from '../../../tracking/clock-trust.ts';
 import type { Member, MemberState } from '../../../cluster.ts';
 import {
   describeEntry,
-  describeMembers,
   entryOf,
+  holdsForMajority,
   lastIndexOf,
-  majorityOf,
+  latestConfiguration,
   memberOf,
+  votersIn,
 } from '../../../tracking/log-reading.ts';
-import type { CommittedLog } from '../commitment/committed-log.ts';
-import { latestUpTo } from '../commitment/configurations.ts';
+import { agrees } from '../replicas/reference-state-machine.ts';
+import { SafetyChecker } from '../safety-checker.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
-import { isEntryFor, committedIndexOf, isChangeInForce } from './request-entries.ts';
-import { sameResult } from '../replicas/reference-state-machine.ts';
-import type { ReferenceStateMachine } from '../replicas/reference-state-machine.ts';
 import { Refusals } from './refusals.ts';
 import type { Attempt } from './refusals.ts';
-import type { SafetyContext } from '../safety-context.ts';
+import { committedIndexOf, isChangeInForce, isEntryFor } from './request-entries.ts';
 
 /** A client request that a member has received and not yet responded to. */
 interface PendingRequest {
+  readonly node: number;
+  readonly id: number;
   readonly body: RaftRequest<Replicated>;
   /** The highest commit index of any member at the time of the request's arrival. */
   readonly floor: number;
@@ -47,66 +45,34 @@ type Response = RaftResponse<Replicated>;
  *
  * No fault exempts a response. If a faulty clock has made a read by lease stale, the violation says so.
  */
-export class ClientGuarantees {
-  private readonly safety: SafetyContext;
-  private readonly committed: CommittedLog;
-  private readonly reference: ReferenceStateMachine;
-  private readonly trust: ClockTrust;
-  private readonly byLease: boolean;
-  private readonly pending: Map<number, PendingRequest>[] = [];
+export class ClientGuarantees extends SafetyChecker {
+  readonly refusals = new Refusals(this.safety);
+  readonly writes = new AcknowledgedWrites(this.safety);
+  /** By id, oldest first. */
+  private readonly pending = new Map<number, PendingRequest>();
   /**
    * By node: the responses that it has sent in the middle of a step, before a further save. They are checked
    * once the step completes and its new state is visible.
    */
-  private readonly deferred: { readonly request: PendingRequest; readonly response: Response }[][] = [];
+  private readonly deferred = this.images.map((): [PendingRequest, Response][] => []);
   /** The request that has arrived last. A follower forwards it in the same step. */
   private latest: PendingRequest | undefined;
   /** The client's request for each forwarded copy. */
   private readonly forwarded = new WeakMap<RaftRequest<Replicated>, PendingRequest>();
-  private readonly refusals: Refusals;
-  private readonly writes: AcknowledgedWrites;
   /**
    * By node: the last request that it refused while the monitor knew of no log entry for it. Such an entry
    * may still appear, because the step that appended it may not have completed yet.
    */
-  private readonly lastRefused: (
-    | { readonly id: number; readonly pending: PendingRequest; readonly reason: Refusal }
-    | undefined
-  )[] = [];
-
-  /**
-   * Creates the checker. `byLease` means that reads can rely on leases, so the message about a stale read may
-   * name a faulty clock.
-   */
-  constructor(
-    safety: SafetyContext,
-    committed: CommittedLog,
-    reference: ReferenceStateMachine,
-    trust: ClockTrust,
-    byLease: boolean,
-  ) {
-    this.safety = safety;
-    this.committed = committed;
-    this.reference = reference;
-    this.trust = trust;
-    this.byLease = byLease;
-    for (let node = 0; node < safety.isMember.length; node += 1) {
-      this.pending.push(new Map());
-      this.deferred.push([]);
-      this.lastRefused.push(undefined);
-    }
-    this.refusals = new Refusals(safety, committed, reference);
-    this.writes = new AcknowledgedWrites(safety, committed);
-  }
+  private readonly lastRefused: ((PendingRequest & { readonly reason: Refusal }) | undefined)[] = [];
 
   onRequest(node: number, id: number, body: RaftRequest<Replicated>): void {
-    this.latest = { body, floor: this.committed.last, attempt: undefined, deliveries: 0 };
-    this.pending[node]?.set(id, this.latest);
+    this.latest = { node, id, body, floor: this.committed.last, attempt: undefined, deliveries: 0 };
+    this.pending.set(id, this.latest);
   }
 
   /** Returns the highest commit index at the arrival of the oldest pending request, or Infinity if there is none. */
   oldestFloor(): number {
-    return Math.min(...this.pending.map((requests) => requests.values().next().value?.floor ?? Infinity));
+    return this.pending.values().next().value?.floor ?? Infinity;
   }
 
   /** Records that a follower forwards the request that it has just received. */
@@ -125,79 +91,49 @@ export class ClientGuarantees {
   /** Records the entry that a leader has appended for a forwarded request, which its follower must not refuse. */
   onForwardedAppend(copy: RaftRequest<Replicated>, before: MemberState, after: MemberState): void {
     const request = this.forwarded.get(copy);
-    const index = lastIndexOf(before.durable.log) + 1;
-    if (request?.deliveries === 1 && isEntryFor(copy, entryOf(after.durable.log, index)))
-      request.attempt = { index, term: after.durable.term };
+    if (request?.deliveries === 1) request.attempt = attemptOf(copy, before, after);
   }
 
   /** Forgets the pending requests of a node that has stopped. */
   onStop(node: number): void {
-    this.pending[node]?.clear();
+    for (const request of this.pending.values()) if (request.node === node) this.pending.delete(request.id);
     this.deferred[node] = [];
     this.lastRefused[node] = undefined;
   }
 
-  /**
-   * Records the entry that a member has appended for a client's request, once that step's saves are durable.
-   */
+  /** Records the entry that a member has appended for a client's request, once that step's saves are durable. */
   onAppend(node: number, id: number, before: MemberState, after: MemberState): void {
-    const index = lastIndexOf(before.durable.log) + 1;
-    const request = this.pending[node]?.get(id);
+    const request = this.pending.get(id);
+    if (request !== undefined) request.attempt = attemptOf(request.body, before, after);
     const refused = this.lastRefused[node];
-    const body = request?.body ?? (refused?.id === id ? refused.pending.body : undefined);
-    if (body === undefined || !isEntryFor(body, entryOf(after.durable.log, index))) return;
-    const attempt = { index, term: after.durable.term };
-    if (request !== undefined) request.attempt = attempt;
-    else if (refused !== undefined) this.refusals.onRefusal(node, refused.reason, attempt);
+    const attempt = refused?.id === id && attemptOf(refused.body, before, after);
+    if (attempt) this.refusals.onRefusal(node, refused.reason, attempt);
   }
 
-  /**
-   * Checks that no request for the entry at `index` was definitely refused, now that the entry is committed
-   * and applied to the monitor's own state machine.
-   */
-  onCommit(index: number): void {
-    this.refusals.onCommit(index);
-  }
-
-  /**
-   * Checks the responses that a node sent in the middle of its step, now that the step has completed and its
-   * new state is visible.
-   */
+  /** Checks the responses that a node sent in the middle of the step that has now completed. */
   onRelease(node: number): void {
     const deferred = this.deferred[node];
     if (deferred === undefined || deferred.length === 0) return;
-    this.deferred[node] = [];
-    for (const { request, response } of deferred) this.checkResponse(node, request, response);
-  }
-
-  /** Checks that lost disks have not made the acknowledged writes unavailable for good. */
-  checkLostDisks(): void {
-    this.writes.check();
+    for (const [request, response] of deferred.splice(0)) this.checkResponse(request, response);
   }
 
   onResponse(node: number, id: number, response: Response): void {
-    const request = this.pending[node]?.get(id);
-    if (request === undefined) return;
-    this.pending[node]?.delete(id);
-    if (response.kind === 'refused') {
-      this.onRefusal(node, id, request, response.reason);
-      return;
-    }
-    if (committedIndexOf(response) <= this.committed.last) {
-      this.checkResponse(node, request, response);
-      return;
-    }
-    this.checkOnMajority(node, request, committedIndexOf(response));
-    this.deferred[node]?.push({ request, response });
+    const request = this.pending.get(id);
+    if (request?.node !== node) return;
+    this.pending.delete(id);
+    if (response.kind === 'refused') return this.onRefusal(request, response.reason);
+    if (committedIndexOf(response) <= this.committed.last) return this.checkResponse(request, response);
+    this.checkOnMajority(request, committedIndexOf(response));
+    this.deferred[node]?.push([request, response]);
   }
 
-  private onRefusal(node: number, id: number, request: PendingRequest, reason: Refusal): void {
-    const { kind } = request.body;
+  private onRefusal(request: PendingRequest, reason: Refusal): void {
+    const { node, body, attempt } = request;
     // A leader that cannot confirm its index refuses the read, where a wrong one would serve it.
-    if (kind === 'read') this.safety.exercised['read-index-sound'].add();
-    if (kind === 'read' || kind === 'transfer') return;
-    this.refusals.onRefusal(node, reason, request.attempt);
-    if (request.attempt === undefined) this.lastRefused[node] = { id, pending: request, reason };
+    if (body.kind === 'read') this.exercised['read-index-sound'].add();
+    if (body.kind === 'read' || body.kind === 'transfer') return;
+    this.refusals.onRefusal(node, reason, attempt);
+    if (attempt === undefined) this.lastRefused[node] = { ...request, reason };
   }
 
   /**
@@ -205,148 +141,104 @@ export class ClientGuarantees {
    * majority of the disks. Either the configuration before the step or one that the step has saved may
    * provide the majority.
    */
-  private checkOnMajority(node: number, request: PendingRequest, index: number): void {
-    const { members } = this.safety.stateOf(node)?.configuration ?? { members: [] };
-    const image = this.safety.images[node];
-    if (this.isOnMajority(members, request, index)) return;
-    if (image !== undefined) {
-      const latest = latestUpTo(image, lastIndexOf(image.log));
-      if (this.isOnMajority(latest.members, request, index)) return;
-    }
-    this.safety.exercised['acknowledged-is-durable'].add();
-    this.safety.violate(
-      'acknowledged-is-durable',
-      node,
-      `${this.safety.name(node)} acknowledges a ${request.body.kind} at ${index} that is not durable.`,
-      `its entry on the disks of a majority of {${describeMembers(members, this.safety)}}`,
-      `on ${this.countHolders(members, request, index)}`,
-    );
+  private checkOnMajority({ node, body }: PendingRequest, index: number): void {
+    const holdsIt = ({ id, incarnation }: Member): boolean => {
+      const image = this.images[id];
+      if (image?.incarnation !== incarnation) return false;
+      // An entry that the step has already compacted is in the snapshot, which is checked against the committed log.
+      return index <= image.log.baseIndex || isEntryFor(body, entryOf(image.log, index));
+    };
+    const members = this.safety.stateOf(node)?.configuration.members ?? [];
+    const image = this.images[node];
+    if (holdsForMajority(members, holdsIt)) return;
+    if (image !== undefined && holdsForMajority(latestConfiguration(image).members, holdsIt)) return;
+    this.exercised['acknowledged-is-durable'].add();
+    this.violate('acknowledged-is-durable', node, {
+      message: `${this.name(node)} acknowledges a ${body.kind} at ${index} that is not durable.`,
+      expected: `its entry on the disks of a majority of ${this.setOf(members)}`,
+      seen: `on ${votersIn(members, holdsIt)}`,
+    });
   }
 
-  private isOnMajority(members: readonly Member[], request: PendingRequest, index: number): boolean {
-    return this.countHolders(members, request, index) >= majorityOf(members);
+  private checkResponse(request: PendingRequest, response: Response): void {
+    if (response.kind === 'transferred' || response.kind === 'refused') return;
+    if (response.kind === 'answer') return this.checkRead(request, response);
+    this.exercised['acknowledged-is-durable'].add();
+    if (response.kind === 'result') this.checkWrite(request, response);
+    else if (response.kind === 'changed') this.checkChange(request, response.index);
+    else if (this.committed.at(response.session)?.kind !== 'open-session')
+      this.reportUncommitted(request.node, response.session, 'a new session', 'an open-session entry');
   }
 
-  private countHolders(members: readonly Member[], request: PendingRequest, index: number): number {
-    let holding = 0;
-    for (const member of members) {
-      const image = this.safety.images[member.id];
-      if (member.suffrage !== 'voter' || image === undefined || image.incarnation !== member.incarnation)
-        continue;
-      // An entry that the step has already compacted is in the snapshot, which is checked against the
-      // committed log.
-      if (index <= image.log.baseIndex || isEntryFor(request.body, entryOf(image.log, index))) holding += 1;
-    }
-    return holding;
-  }
-
-  private checkResponse(node: number, request: PendingRequest, response: Response): void {
-    switch (response.kind) {
-      case 'answer':
-        this.checkReadIndex(node, request, response.index);
-        this.checkReadValue(node, request, response);
-        return;
-      case 'result':
-        this.checkWrite(node, request, response);
-        return;
-      case 'session':
-        this.safety.exercised['acknowledged-is-durable'].add();
-        if (this.committed.at(response.session)?.kind === 'open-session') return;
-        this.reportUncommitted(node, response.session, 'a new session', 'an open-session entry');
-        return;
-      case 'changed':
-        this.checkChange(node, request, response.index);
-        return;
-      case 'transferred':
-      case 'refused':
-        return;
-    }
-  }
-
-  private checkReadIndex(node: number, request: PendingRequest, index: number): void {
-    this.safety.exercised['read-index-sound'].add();
-    if (index >= request.floor) return;
-    this.safety.violate(
-      'read-index-sound',
-      node,
-      `${this.safety.name(node)} serves a read from an older state than was committed when the read arrived.${leaseHint(this.trust, this.byLease)}`,
-      `an index of at least ${request.floor}`,
-      `index ${index}`,
-    );
-  }
-
-  /**
-   * Compares the value that a read returned with the reference state machine's value at the index in the
-   * response.
-   */
-  private checkReadValue(
-    node: number,
-    request: PendingRequest,
+  private checkRead(
+    { node, body, floor }: PendingRequest,
     { index, answer }: Response & { kind: 'answer' },
   ): void {
-    const { body } = request;
-    if (body.kind !== 'read') return;
-    const expected = this.reference.valueAt(body.query.key, index);
-    if (expected === undefined) return;
-    this.safety.exercised['reads-return-the-state'].add();
+    this.exercised['read-index-sound'].add();
+    if (index < floor)
+      this.violate('read-index-sound', node, {
+        message: `${this.name(node)} serves a read from an older state than was committed when the read arrived.${this.safety.trust.hint}`,
+        expected: `an index of at least ${floor}`,
+        seen: `index ${index}`,
+      });
+    const store = this.safety.reference.at(index)?.machine.store;
+    if (body.kind !== 'read' || store === undefined) return;
+    const expected = store[body.query.key] ?? null;
+    this.exercised['reads-return-the-state'].add();
     if (answer === expected) return;
-    this.safety.violate(
-      'reads-return-the-state',
-      node,
-      `${this.safety.name(node)} serves a read of key ${body.query.key} with a value that the key does not have at ${index}.`,
-      `${expected}`,
-      `${answer}`,
-    );
+    this.violate('reads-return-the-state', node, {
+      message: `${this.name(node)} serves a read of key ${body.query.key} with a value that the key does not have at ${index}.`,
+      expected: `${expected}`,
+      seen: `${answer}`,
+    });
   }
 
-  private checkWrite(node: number, request: PendingRequest, response: Response & { kind: 'result' }): void {
-    this.safety.exercised['acknowledged-is-durable'].add();
-    const { body } = request;
-    const entry = this.committed.at(response.index);
-    if (body.kind !== 'command' || !isEntryFor(body, entry)) {
-      this.reportUncommitted(node, response.index, 'a write', 'the same command');
-      return;
-    }
-    this.writes.record(body, response.index);
-    const result = this.reference.at(response.index)?.result;
-    if (sameResult(result, response.result)) return;
-    this.safety.violate(
-      'acknowledged-is-durable',
-      node,
-      `${this.safety.name(node)} acknowledges the write at ${response.index} with the wrong result.`,
-      result === undefined ? 'no result' : `${JSON.stringify(result)}`,
-      JSON.stringify(response.result),
-    );
+  private checkWrite({ node, body }: PendingRequest, { index, result }: Response & { kind: 'result' }): void {
+    if (body.kind !== 'command' || !isEntryFor(body, this.committed.at(index)))
+      return this.reportUncommitted(node, index, 'a write', 'the same command');
+    this.writes.record(body, index);
+    const expected = this.safety.reference.at(index)?.result;
+    if (agrees(expected, result)) return;
+    this.violate('acknowledged-is-durable', node, {
+      message: `${this.name(node)} acknowledges the write at ${index} with the wrong result.`,
+      expected: expected === undefined ? 'no result' : JSON.stringify(expected),
+      seen: JSON.stringify(result),
+    });
   }
 
-  private checkChange(node: number, request: PendingRequest, index: number): void {
-    this.safety.exercised['acknowledged-is-durable'].add();
+  private checkChange({ node, body }: PendingRequest, index: number): void {
+    if (index > this.committed.last)
+      return this.reportUncommitted(node, index, 'a membership change', 'a configuration');
     const configuration = this.committed.configurationAt(index);
-    if (index > this.committed.last) {
-      this.reportUncommitted(node, index, 'a membership change', 'a configuration');
-      return;
-    }
-    if (configuration === undefined || request.body.kind !== 'change') return;
-    const { change } = request.body;
+    if (configuration === undefined || body.kind !== 'change') return;
+    const { change } = body;
     if (isChangeInForce(change, memberOf(configuration, change.id))) return;
-    this.safety.violate(
-      'acknowledged-is-durable',
-      node,
-      `${this.safety.name(node)} acknowledges a membership change that is not in force at ${index}.`,
-      `${change.kind} of ${this.safety.name(change.id)}`,
-      `{${describeMembers(configuration.members, this.safety)}}`,
-    );
+    this.violate('acknowledged-is-durable', node, {
+      message: `${this.name(node)} acknowledges a membership change that is not in force at ${index}.`,
+      expected: `${change.kind} of ${this.name(change.id)}`,
+      seen: this.setOf(configuration.members),
+    });
   }
 
   private reportUncommitted(node: number, index: number, what: string, expected: string): void {
-    this.safety.violate(
-      'acknowledged-is-durable',
-      node,
-      `${this.safety.name(node)} acknowledges ${what} at ${index} that is not committed there.`,
-      `${expected} at ${index} of the committed log`,
-      index > this.committed.last
-        ? `a committed log up to ${this.committed.last}`
-        : describeEntry(this.committed.at(index), this.safety),
-    );
+    const { last } = this.committed;
+    this.violate('acknowledged-is-durable', node, {
+      message: `${this.name(node)} acknowledges ${what} at ${index} that is not committed there.`,
+      expected: `${expected} at ${index} of the committed log`,
+      seen:
+        index > last ? `a committed log up to ${last}` : describeEntry(this.committed.at(index), this.safety),
+    });
   }
+}
+
+/** Returns the first entry that a step has appended, if that is for this request. */
+function attemptOf(
+  request: RaftRequest<Replicated>,
+  before: MemberState,
+  after: MemberState,
+): Attempt | undefined {
+  const index = lastIndexOf(before.durable.log) + 1;
+  return isEntryFor(request, entryOf(after.durable.log, index))
+    ? { index, term: after.durable.term }
+    : undefined;
 }

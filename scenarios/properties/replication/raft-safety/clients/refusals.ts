@@ -1,9 +1,7 @@
 // Properties: refused-has-no-effect.
 import type { Refusal } from '../../../../../core/raft/index.ts';
 import { describeEntry } from '../../../tracking/log-reading.ts';
-import type { CommittedLog } from '../commitment/committed-log.ts';
-import type { ReferenceStateMachine } from '../replicas/reference-state-machine.ts';
-import type { SafetyContext } from '../safety-context.ts';
+import { SafetyChecker } from '../safety-checker.ts';
 
 /** The index and term of the entry that a member appended for one request. No other entry ever has both. */
 export interface Attempt {
@@ -25,38 +23,24 @@ interface RefusedEntry {
  * effect, so the entry that was appended for it must never be committed. After a session error, it may be
  * committed but must not take effect. A retry of the same command has its own entry, and is not affected.
  */
-export class Refusals {
-  private readonly safety: SafetyContext;
-  private readonly committed: CommittedLog;
-  private readonly reference: ReferenceStateMachine;
+export class Refusals extends SafetyChecker {
   /**
    * By index: the refused entries that are not committed. They are checked and dropped when that index is
    * committed.
    */
   private readonly open = new Map<number, RefusedEntry[]>();
 
-  constructor(safety: SafetyContext, committed: CommittedLog, reference: ReferenceStateMachine) {
-    this.safety = safety;
-    this.committed = committed;
-    this.reference = reference;
-  }
-
   /**
    * Records the refusal of a request that writes. `attempt` is the entry that the member appended for it, if
    * any.
    */
   onRefusal(node: number, reason: Refusal, attempt: Attempt | undefined): void {
-    this.safety.exercised['refused-has-no-effect'].add();
+    this.exercised['refused-has-no-effect'].add();
     if (reason === 'UNKNOWN_OUTCOME') return;
     if (attempt === undefined || attempt.index < this.committed.first) return;
     const refused = { node, term: attempt.term, reason, event: this.safety.view.events };
-    if (attempt.index <= this.committed.last) {
-      this.check(attempt.index, refused);
-      return;
-    }
-    const others = this.open.get(attempt.index);
-    if (others === undefined) this.open.set(attempt.index, [refused]);
-    else others.push(refused);
+    if (attempt.index <= this.committed.last) this.check(attempt.index, refused);
+    else this.open.getOrInsert(attempt.index, []).push(refused);
   }
 
   /**
@@ -65,27 +49,22 @@ export class Refusals {
    */
   onCommit(index: number): void {
     if (this.open.size === 0) return;
-    const refused = this.open.get(index);
-    if (refused === undefined) return;
+    for (const each of this.open.get(index) ?? []) this.check(index, each);
     this.open.delete(index);
-    for (const each of refused) this.check(index, each);
   }
 
   private check(index: number, { node, term, reason, event }: RefusedEntry): void {
     const entry = this.committed.at(index);
     if (entry?.term !== term) return;
     const bySession = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
-    if (bySession && this.reference.at(index)?.result === undefined) return;
-    this.safety.violate(
-      'refused-has-no-effect',
-      node,
-      `${this.safety.name(node)} has definitely refused a request (${reason}), but the entry that was appended for it is committed at ${index}.`,
-      bySession
+    if (bySession && this.safety.reference.at(index)?.result === undefined) return;
+    this.violate('refused-has-no-effect', node, {
+      message: `${this.name(node)} has definitely refused a request (${reason}), but the entry that was appended for it is committed at ${index}.`,
+      expected: bySession
         ? 'a command that takes no effect'
         : `no entry of term ${term} at ${index}, or UNKNOWN_OUTCOME`,
-      describeEntry(entry, this.safety),
-      -1,
-      [event],
-    );
+      seen: describeEntry(entry, this.safety),
+      evidence: [event],
+    });
   }
 }

@@ -3,7 +3,7 @@ import { patched } from '../../../../testing/patch.ts';
 import { configure, follower, noop, preparedDisk, voters, withEntries } from '../../../testing/builders.ts';
 import { Bench, LEADING } from '../../../testing/checker-cases.ts';
 
-it('remembers the configuration in force at the oldest entry that it keeps', () => {
+it('remembers the configuration in force at each index', () => {
   const bench = new Bench();
   const { committed } = bench.checkers;
   const entries = Array.from({ length: 400 }, (_, at) =>
@@ -12,11 +12,7 @@ it('remembers the configuration in force at the oldest entry that it keeps', () 
   bench.commit(401, follower(0, withEntries(preparedDisk(0), ...entries)));
   committed.forgetBelow(300);
   expect([199, 200, 299, 300, 401].map((index) => committed.configurationAt(index)?.index)).toEqual([
-    undefined,
-    200,
-    200,
-    300,
-    400,
+    100, 200, 200, 300, 400,
   ]);
   committed.onCommit(1, 1, 4, LEADING);
   expect(bench.lines).toEqual([]);

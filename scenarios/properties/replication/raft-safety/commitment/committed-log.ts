@@ -1,7 +1,7 @@
 // Properties: state-machine-safety.
-import { missing } from '../../../../../sim/primitives/values/missing.ts';
+import { dequal } from 'dequal';
 import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } from '../../../cluster.ts';
-import { describeEntry, entryOf, sameEntry } from '../../../tracking/log-reading.ts';
+import { describeEntry, entryOf } from '../../../tracking/log-reading.ts';
 import { IndexWindow } from '../logs/index-window.ts';
 import type { LogHistory } from '../logs/log-history.ts';
 import type { SafetyContext } from '../safety-context.ts';
@@ -18,24 +18,20 @@ interface CommittedEntry {
  * figure 3). It starts from the snapshot on the prepared disks.
  *
  * Only this class writes its public fields. After `onCommit` or `commitFromHistory`, the caller
- * (../released-states.ts) passes the entries by which `last` has grown to the other checkers.
+ * (../commits.ts) passes the entries by which `last` has grown to the other checkers.
  */
 export class CommittedLog {
   private readonly safety: SafetyContext;
   private readonly history: LogHistory;
   private readonly window = new IndexWindow<CommittedEntry>(1);
-  private hasBegun = false;
   /** The highest committed index. */
   last = 0;
   /** The term of the entry at `last`. */
   lastTerm = 0;
   /** The highest term in which an entry was committed. */
   commitTerm = 0;
-  /**
-   * The committed configurations, oldest first. The last one is in force. Those that were superseded before
-   * the oldest remembered index are dropped.
-   */
-  readonly configurations: WholeConfiguration[] = [];
+  /** The committed configurations, oldest first. The last one is in force. */
+  private readonly configurations: WholeConfiguration[] = [];
 
   constructor(safety: SafetyContext, history: LogHistory) {
     this.safety = safety;
@@ -48,8 +44,7 @@ export class CommittedLog {
    */
   begin(snapshot: ClusterSnapshot): boolean {
     // A blank disk holds no history.
-    if (this.hasBegun || snapshot.index === 0) return false;
-    this.hasBegun = true;
+    if (this.configurations.length > 0 || snapshot.index === 0) return false;
     this.window.restart(snapshot.index + 1);
     this.last = snapshot.index;
     this.lastTerm = snapshot.term;
@@ -74,16 +69,12 @@ export class CommittedLog {
 
   /** The latest committed configuration. */
   get configuration(): WholeConfiguration | undefined {
-    return this.configurations[this.configurations.length - 1];
+    return this.configurations.at(-1);
   }
 
-  /** Returns the configuration in force at `index`, or undefined if it has been forgotten. */
+  /** Returns the configuration in force at `index`, or undefined if that is before the first. */
   configurationAt(index: number): WholeConfiguration | undefined {
-    for (let i = this.configurations.length - 1; i >= 0; i -= 1) {
-      const configuration = this.configurations[i];
-      if (configuration !== undefined && configuration.index <= index) return configuration;
-    }
-    return undefined;
+    return this.configurations.findLast((each) => each.index <= index);
   }
 
   /** Records or compares the entries from `from + 1` to `to`, which a member has just committed. */
@@ -122,13 +113,6 @@ export class CommittedLog {
 
   forgetBelow(index: number): void {
     this.window.forgetBelow(index);
-    // Keep the last configuration before the window, because it is still in force at the window's start.
-    while (
-      this.configurations.length > 1 &&
-      (this.configurations[1]?.index ?? missing('configuration')) < this.window.first
-    ) {
-      this.configurations.shift();
-    }
   }
 
   /** Appends an entry that was committed in `term`. After a gap, all earlier entries are forgotten. */
@@ -146,13 +130,11 @@ export class CommittedLog {
     const committed = this.window.at(index);
     if (committed === undefined) return;
     this.safety.exercised['state-machine-safety'].add();
-    if (sameEntry(entry, committed.entry)) return;
-    this.safety.violate(
-      'state-machine-safety',
-      node,
-      `${this.safety.name(node)} has committed a different entry at index ${index} than was committed there before.`,
-      describeEntry(committed.entry, this.safety),
-      describeEntry(entry, this.safety),
-    );
+    if (dequal(entry, committed.entry)) return;
+    this.safety.violate('state-machine-safety', node, {
+      message: `${this.safety.name(node)} has committed a different entry at index ${index} than was committed there before.`,
+      expected: describeEntry(committed.entry, this.safety),
+      seen: describeEntry(entry, this.safety),
+    });
   }
 }

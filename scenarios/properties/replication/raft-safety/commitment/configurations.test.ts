@@ -5,7 +5,7 @@ testCases(
   'allows a configuration to change one voter',
   { members: voters(4) },
   (s, { checkers: { configurations } }) => {
-    configurations.onNewDisk(0, s.ctrl1.durable);
+    configurations.restartFrom(0, s.ctrl1.durable, Infinity);
     configurations.onAppend(0, 1, 5, s.members);
   },
   [
@@ -31,7 +31,7 @@ testCases(
   { commit: 2, agreed: configure(2, voters(4)) },
   (s, bench) => {
     const { configurations } = bench.checkers;
-    configurations.onNewDisk(0, withEntries(preparedDisk(0), configure(2, voters(4))));
+    configurations.restartFrom(0, withEntries(preparedDisk(0), configure(2, voters(4))), Infinity);
     configurations.onAppend(0, 1, 3, voters(3));
     bench.commit(s.commit, follower(0, withEntries(preparedDisk(0), s.agreed)));
     configurations.onRelease(0);
@@ -44,11 +44,11 @@ testCases(
 
 testCases(
   "requires a commit in the leader's term before its configuration",
-  { state: LEADING, index: 4, term: 2 },
-  (s, { checkers }) => checkers.configurations.checkLeaderAppend(0, s.state, s.index, configure(s.term, [])),
+  { state: LEADING, 'state.configuration.index': 4 },
+  (s, { checkers }) => checkers.configurations.checkLeaderAppend(0, s.state),
   [
-    ['commit index at least 3', { 'state.commit': 2 }, { 'state.commit': 3, index: 3 }],
-    [SILENT, { 'state.commit': 3 }, { term: 1 }, { 'state.role.kind': 'follower' }],
+    ['commit index at least 3', { 'state.commit': 2 }, { 'state.commit': 3, 'state.configuration.index': 3 }],
+    [SILENT, { 'state.commit': 3 }, { 'state.durable.term': 3 }, { 'state.role.kind': 'follower' }],
   ],
 );
 
@@ -56,7 +56,7 @@ testCases(
   'compares the active configuration with the disk, unless the disk is ahead',
   { state: LEADING },
   (s, { checkers: { configurations } }) => {
-    configurations.onNewDisk(0, s.ctrl1.durable);
+    configurations.restartFrom(0, s.ctrl1.durable, Infinity);
     configurations.checkActive(0, s.state);
   },
   [

@@ -2,6 +2,7 @@ import type { Patch } from '../../../../testing/patch.ts';
 import type { Image } from '../../../cluster.ts';
 import { voters } from '../../../testing/builders.ts';
 import { LEADING, SILENT, imageOf, partial, testCases } from '../../../testing/checker-cases.ts';
+import { raftSafety } from '../raft-safety.ts';
 
 const lost = (...incarnations: number[]): Patch => ({
   'ctrl2.durable.incarnation': 9,
@@ -17,18 +18,10 @@ testCases(
     durability.checkCommit(0, s.before, s.after);
   },
   [
-    [
-      SILENT,
-      {},
-      grown,
-      lost(2, 5, 6, 7),
-      lost(5, 2, 6, 7, 8),
-      { ...lost(2, 5, 6, 7, 8), 'lost.4.log': { baseIndex: 0, length: 0 } },
-    ],
+    [SILENT, {}, grown, lost(2, 5, 6, 7), lost(5, 2)],
     [
       'seen 1 voters',
       lost(5),
-      lost(2, 5, 6, 7, 8),
       { 'after.configuration.members.1.suffrage': 'learner' },
       { ...grown, ...lost() },
     ],
@@ -69,7 +62,11 @@ const grant = { 'sent.kind': 'vote-response', 'sent.granted': true };
 testCases(
   'compares each message with the disk of its sender',
   { sent: { kind: 'append-response', term: 2, success: true, index: 4 }, 'ctrl1.durable.vote': 0 },
-  (s, { checkers }) => checkers.durability.onSend(0, 1, partial(s.sent)),
+  (s, bench) => {
+    const monitor = bench.monitor(raftSafety(s.context));
+    monitor.onStart?.(0, { kind: 'blank' });
+    monitor.onSend?.(0, 1, partial(s.sent));
+  },
   [
     [
       SILENT,
@@ -89,7 +86,7 @@ testCases(
       { ...grant, ...blank },
     ],
     ['seen term 2 and vote', { ...request, 'sent.term': 1 }, { ...request, 'ctrl1.durable.vote': 1 }],
-    ['seen term 2, vote ctrl1 on disk', grant],
+    [['seen term 2, vote ctrl1 on disk', 'votes twice'], grant],
     [['message-term', 'vote none on disk'], { ...grant, 'sent.term': 3, 'ctrl1.durable.vote': -1 }],
     ['message-term', { sent: { kind: 'vote-response', term: 3, preVote: true, granted: false } }],
   ],

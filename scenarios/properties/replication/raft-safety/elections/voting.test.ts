@@ -10,15 +10,15 @@ const request = (lastIndex: number, lastTerm: number, term = 5) => ({
 
 testCases(
   "judges a pre-vote by the candidate's best request of the term",
-  { sent: [request(3, 2)], response: { term: 5, preVote: true, granted: true } },
-  (s, { checkers: { voting, safety } }) => {
+  { sent: [request(3, 2)], term: 5 },
+  (s, { checkers: { voting, images } }) => {
     for (const each of s.sent) {
-      safety.images[2] = patched(imageOf(2), {
+      images[2] = patched(imageOf(2), {
         log: { baseIndex: each.lastIndex, baseTerm: each.lastTerm, length: 0 },
       });
       voting.onRequestSent(2, 1, partial(each));
     }
-    voting.onResponseSent(1, 2, partial(s.response));
+    voting.onPreVoteGranted(1, 2, s.term);
   },
   [
     [
@@ -34,9 +34,7 @@ testCases(
       { 'sent.1': request(4, 2) },
       { 'sent.1': request(2, 3) },
       { 'sent.0.preVote': false },
-      { 'response.preVote': false },
-      { 'response.granted': false },
-      { 'response.term': 6 },
+      { term: 6 },
       { 'ctrl2.state': undefined },
     ],
   ],

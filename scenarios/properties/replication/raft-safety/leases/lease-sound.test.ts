@@ -7,7 +7,7 @@ testCases(
   (s, bench) => {
     bench.commit(2, patched(LEADING, { 'durable.term': s.term }));
     bench.checkers.leases.onLeaseRenewal(0, s.ctrl1.state);
-    bench.checkers.leases.onHigherCommitTerm([3, 0]);
+    bench.checkers.leases.check(0, s.ctrl1.state);
   },
   [
     [['for 1 µs more', 'for 1 µs more'], {}],

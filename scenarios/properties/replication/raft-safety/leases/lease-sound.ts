@@ -1,49 +1,28 @@
-// Properties: lease-sound.
 import { leaseUntil } from '../../../../../core/raft/index.ts';
-import type { ClockTrust } from '../../../tracking/clock-trust.ts';
 import type { MemberState } from '../../../cluster.ts';
-import type { CommittedLog } from '../commitment/committed-log.ts';
-import type { SafetyContext } from '../safety-context.ts';
+import { SafetyChecker } from '../safety-checker.ts';
 
 /**
- * Checks lease-sound, an invariant over global state: while a leader holds a valid lease, nothing is
- * committed in a higher term.
+ * Checks lease-sound: while a leader holds a valid lease, nothing is committed in a higher term. It is exempt while the
+ * clocks cannot be trusted (see tracking/clock-trust.ts).
  */
-export class LeaseSoundness {
-  private readonly safety: SafetyContext;
-  private readonly committed: CommittedLog;
-  private readonly trust: ClockTrust;
-
-  constructor(safety: SafetyContext, committed: CommittedLog, trust: ClockTrust) {
-    this.safety = safety;
-    this.committed = committed;
-    this.trust = trust;
-  }
-
-  /** Checks a leader whose lease has been renewed. */
+export class LeaseSoundness extends SafetyChecker {
   onLeaseRenewal(node: number, state: MemberState): void {
-    this.safety.exercised['lease-sound'].add();
-    if (state.durable.term < this.committed.commitTerm) this.check(node, state);
+    this.exercised['lease-sound'].add();
+    this.check(node, state);
   }
 
-  /** Checks all leaders after a commit in a higher term than any before. */
-  onHigherCommitTerm(leaders: readonly number[]): void {
-    for (const leader of leaders) {
-      const state = this.safety.stateOf(leader);
-      if (state !== undefined && state.durable.term < this.committed.commitTerm) this.check(leader, state);
-    }
-  }
-
-  private check(node: number, state: MemberState): void {
-    const until = leaseUntil(state);
-    const now = this.safety.view.localClock(node);
-    if (now >= until || !this.trust.isTrusted) return;
-    this.safety.violate(
-      'lease-sound',
-      node,
-      `${this.safety.name(node)} holds a valid lease in term ${state.durable.term} while term ${this.committed.commitTerm} has committed already.`,
-      `no commit above term ${state.durable.term} while the lease is valid`,
-      `a lease valid for ${until - now} µs more on its own clock, and a commit in term ${this.committed.commitTerm}`,
-    );
+  /** Checks a leader. Call it also after a commit in a higher term than any before. */
+  check(node: number, state: MemberState): void {
+    const { term } = state.durable;
+    const { commitTerm } = this.committed;
+    if (term >= commitTerm) return;
+    const left = leaseUntil(state) - this.safety.view.localClock(node);
+    if (left <= 0 || !this.safety.trust.isTrusted) return;
+    this.violate('lease-sound', node, {
+      message: `${this.name(node)} holds a valid lease in term ${term} while term ${commitTerm} has committed already.`,
+      expected: `no commit above term ${term} while the lease is valid`,
+      seen: `a lease valid for ${left} µs more on its own clock, and a commit in term ${commitTerm}`,
+    });
   }
 }

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterEntry, ClusterLog } from '../../../cluster.ts';
-import { lastIndexOf, sameEntry } from '../../../tracking/log-reading.ts';
+import { lastIndexOf } from '../../../tracking/log-reading.ts';
 import { noop } from '../../../testing/builders.ts';
-import { LogChange } from './log-change.ts';
+import { compareLogs } from './log-change.ts';
 
-describe('LogChange', () => {
+describe('compareLogs', () => {
   const view = (baseIndex: number, baseTerm: number, entries: readonly ClusterEntry[]): ClusterLog => ({
     baseIndex,
     baseTerm,
@@ -26,13 +26,13 @@ describe('LogChange', () => {
         const compacted = Math.min(drop, all.length);
         const base = compacted === 0 ? 1 : (all[compacted - 1]?.term ?? 1);
         const after = view(1 + compacted, base, all.slice(compacted));
-        const change = new LogChange().compare(before, after);
+        const change = compareLogs(before, after);
 
         const at = (log: ClusterLog, index: number): ClusterEntry | undefined =>
           log.entries[index - log.baseIndex - 1];
         const differs = (index: number): boolean => {
           const [left, right] = [at(before, index), at(after, index)];
-          return left === undefined || right === undefined || !sameEntry(left, right);
+          return left === undefined || right === undefined || left.term !== right.term;
         };
         const baseDiffers =
           after.baseIndex > 1 && (at(before, after.baseIndex)?.term ?? base) !== after.baseTerm;
@@ -52,8 +52,7 @@ describe('LogChange', () => {
   it('reports the entries beyond the old length if both logs share one array', () => {
     const entries = [noop(1), noop(1), noop(2)];
     const short = { ...view(1, 1, entries), length: 1 };
-    const change = new LogChange();
-    expect({ ...change.compare(short, view(1, 1, entries)) }).toEqual({ firstNew: 3, cutFrom: 0 });
-    expect({ ...change.compare(view(1, 1, entries), short) }).toEqual({ firstNew: 3, cutFrom: 3 });
+    expect(compareLogs(short, view(1, 1, entries))).toEqual({ firstNew: 3, cutFrom: 0 });
+    expect(compareLogs(view(1, 1, entries), short)).toEqual({ firstNew: 3, cutFrom: 3 });
   });
 });

@@ -32,17 +32,14 @@ testCases(
 
 testCases(
   'checks the match indices at an election and at a truncation',
-  { 'ctrl2.durable': preparedDisk(1), deposed: 2 },
+  { 'ctrl2.durable': preparedDisk(1) },
   (s, { checkers: { replication } }) => {
-    replication.onLeadershipGained(3, s.ctrl2.state);
-    replication.onLeadershipGained(0, s.ctrl2.state);
-    replication.onLeadershipGained(0, s.ctrl1.state);
-    replication.onLeadershipLost(s.deposed);
-    replication.onTruncation(1, s.ctrl2.durable);
+    const { state } = s.ctrl1;
+    if (state.role.kind === 'leader') replication.onElection(0, state, state.role);
+    replication.onTruncation(1);
   },
   [
     [['match-index-sound', 'match-index-sound'], {}],
-    ['match-index-sound', { deposed: 0 }],
     [
       SILENT,
       { 'ctrl1.state.role.progress.1.match': 0 },

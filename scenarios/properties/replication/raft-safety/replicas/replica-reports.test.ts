@@ -29,7 +29,7 @@ testCases(
     [SILENT, {}, { 'previous.index': 4 }, { 'state.index': 0, previous: undefined }],
     ['an older one', { 'previous.index': 5 }],
     [['no node has committed', 'no node has committed'], { 'state.index': 5 }],
-    ['Expected term 2, that of the committed entry at 4; seen term 1', { 'state.term': 1 }],
+    ['in term 2; seen values [], 0 changes of status, in term 1', { 'state.term': 1 }],
     [
       [
         'snapshot-fold: The snapshot of ctrl1 at 4 is not what the committed log produces. Expected values []',
@@ -38,11 +38,14 @@ testCases(
       { 'state.machine': machineWith(7) },
     ],
     [
-      ['the committed log; seen values [7]', 'Expected the result of applying'],
+      ['in term 1; seen values [7]', 'of status; seen values [7]'],
       { state: preparedDisk(0).snapshot, 'state.machine': machineWith(7) },
     ],
     [[DIFFERENCE, DIFFERENCE], { 'state.sessions.1.result': { kind: 'put' } }],
-    [['produces up to 2', 'produces up to there'], { 'state.index': 2 }],
+    [
+      ['Expected sessions {}; seen sessions {3: number 0 at 3}', 'seen sessions {3: number 0 at 3}'],
+      { 'state.index': 2 },
+    ],
     ['set at 2 [', { 'state.configuration.index': 2 }],
     ['seen {ctrl1, ctrl2}', { 'state.configuration.members': voters(2) }],
     ['set at 1, 1 removed', { 'state.configuration.removed': [{ id: 3, incarnation: 4 }] }],

@@ -16,7 +16,7 @@ import {
 } from '../../../testing/builders.ts';
 import { stateOf, write } from '../../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
-import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-state-machine.ts';
+import { ReferenceStateMachine } from './reference-state-machine.ts';
 
 const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
@@ -289,8 +289,8 @@ describe('the reference state machine', () => {
           fold.apply(4 + i, put(1, each.key, each.value, each.session, each.sequence));
         });
         const values = model(steps);
-        for (let key = 0; key < 4; key += 1) expect(fold.store[key] ?? null).toBe(values.get(key) ?? null);
-        expect(fold.at(3 + steps.length)?.machine).toBe(digestOfMachine(machineWith(...fold.store)));
+        const store = fold.at(3 + steps.length)?.machine.store;
+        for (let key = 0; key < 4; key += 1) expect(store?.[key] ?? null).toBe(values.get(key) ?? null);
       }),
       { seed: 1 },
     );
@@ -303,9 +303,9 @@ describe('the reference state machine', () => {
     fold.apply(3, openSession(1));
     fold.apply(4, put(1, 0, 1, 2, 1));
     fold.apply(5, openSession(1));
-    expect(fold.sessions.map((each) => each.id)).toEqual([2, 5]);
+    expect(fold.at(5)?.sessions.map((each) => each.id)).toEqual([2, 5]);
     fold.apply(6, put(1, 0, 2, 3, 1));
-    expect(fold.store).toEqual([1]);
+    expect(fold.at(6)?.machine.store).toEqual([1]);
     expect(fold.at(6)?.suppressed).toBe(1);
   });
 
@@ -319,29 +319,5 @@ describe('the reference state machine', () => {
     fold.apply(6, put(1, 0, 1, 2, 1));
     expect(fold.at(5)?.result).toEqual({ kind: 'put', previous: 1 });
     expect(fold.at(6)?.result).toBeUndefined();
-  });
-
-  it('has digests that distinguish different states and sessions', async () => {
-    const values = fc.array(fc.option(fc.nat(3)), { maxLength: 4 });
-    const written = (state: readonly (number | null)[]): string => state.join().replace(/,+$/, '');
-    await fc.assert(
-      fc.property(values, values, (a, b) => {
-        expect(digestOfMachine(machineWith(...a)) === digestOfMachine(machineWith(...b))).toBe(
-          written(a) === written(b),
-        );
-      }),
-      { seed: 1 },
-    );
-    const some = [session(2, 1, 3, 5)];
-    expect(digestOfSessions(some)).toBe(digestOfSessions([session(2, 1, 3, 5)]));
-    for (const other of [
-      [],
-      [session(2, 2, 3, 5)],
-      [session(2, 1, 4, 5)],
-      [session(2, 1, 3, 6)],
-      [session(3, 1, 3, 5)],
-    ]) {
-      expect(digestOfSessions(other)).not.toBe(digestOfSessions(some));
-    }
   });
 });
