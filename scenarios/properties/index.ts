@@ -82,7 +82,7 @@ function controllerFamilies(
     perCluster(context, operating),
     loneRequests(context),
     refusals(context),
-    perCluster(context, (own) => preferredLeader(own, controller)),
+    perCluster(context, preferredLeader),
     acceptsWork(context),
     ...controllerCoverage(),
   ];

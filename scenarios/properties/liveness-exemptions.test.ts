@@ -5,12 +5,13 @@ import type { ClusterContext } from './cluster.ts';
 import { LeaderLiveness } from './leadership/leader-liveness.ts';
 import { context } from './testing/builders.ts';
 import { partial } from './testing/checker-cases.ts';
+import { FakeWorld } from './testing/fake-world.ts';
 
 const CHECKERS = {
   'leader-returns': (settings: ClusterContext, report: never) =>
-    new LeaderLiveness(settings, partial({}), report, partial({})),
+    new LeaderLiveness(settings, new FakeWorld(3), report),
   answered: (settings: ClusterContext, report: never) =>
-    new ResponseDeadlines(settings, 1, partial({}), report, partial({})),
+    new ResponseDeadlines(settings, new FakeWorld(3), report),
 };
 
 it.each(Object.entries(CHECKERS))('%s names the settings with which it does not apply', (id, create) => {

@@ -1,8 +1,8 @@
-import type { MemberState } from '../cluster.ts';
 import { entryOf, lastIndexOf, majorityOf, isVoterIn } from '../tracking/log-reading.ts';
 import { BIT, hasNewRole, isAddressed, raftRule, sentTo } from '../steps/step.ts';
 import type { Rule, SentMessage, RaftStep } from '../steps/step.ts';
 import { isGuarded } from './term-rules.ts';
+import { isCampaigning } from '../tracking/steps/step.ts';
 
 /**
  * The step rules about pre-votes, elections and leadership transfers (Raft paper, section 5.2; dissertation,
@@ -211,11 +211,6 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
 /** Returns whether a step starts a candidacy or a pre-candidacy, possibly replacing the previous one. */
 function startsCandidacy(step: Pick<RaftStep, 'before' | 'after' | 'sent'>): boolean {
   return isCampaigning(step.after) && (hasNewRole(step) || step.sent.some(isVoteRequest));
-}
-
-/** Returns whether the member is a candidate or a pre-candidate. */
-function isCampaigning({ role }: MemberState): boolean {
-  return role.kind === 'candidate' || role.kind === 'pre-candidate';
 }
 
 function isVoteRequest({ message }: SentMessage): boolean {

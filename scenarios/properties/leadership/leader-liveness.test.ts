@@ -16,11 +16,11 @@ testCases(
     'ctrl3.state.leader': 0,
   },
   (s, bench) => {
-    const checker = new LeaderLiveness(s.context, bench.world, bench.report, bench.connectivity);
-    checker.restart();
+    const checker = new LeaderLiveness(s.context, bench.world, bench.report);
+    checker.onConditions();
     bench.runUntil(4_000);
     bench.world.node(0).state = s.leader;
-    if (checker.isWaiting) checker.check();
+    checker.check();
     bench.runUntil(9 * SECOND);
   },
   [

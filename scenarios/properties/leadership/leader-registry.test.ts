@@ -1,5 +1,5 @@
 import { patched } from '../../testing/patch.ts';
-import { LEADING, LEASE, SILENT, testCases } from '../testing/checker-cases.ts';
+import { LEADING, LEASE, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import { LeaderRegistry } from './leader-registry.ts';
 
 const leased = patched(LEADING, { 'role.quorumSentAt': 0 });
@@ -12,14 +12,15 @@ testCases(
     'ctrl2.state': patched(leased, { 'durable.term': 3 }),
     stopped: 2,
   },
-  (s, { world, report, checkers }) => {
-    const registry = new LeaderRegistry(world, report, checkers.trust);
+  (s, { world, report }) => {
+    const registry = new LeaderRegistry(s.context, world, report);
     registry.onRoleChange(0, leased);
     registry.onRoleChange(0, leased);
     registry.onRoleChange(2, s.ctrl3.state);
     registry.onStop(s.stopped);
     registry.onRoleChange(1, s.ctrl2.state);
-    registry.onLeaderResponse(1);
+    registry.onRequest(1, 7, partial({ kind: 'http', target: '/health-checks/controller/raft' }));
+    registry.onRespond(1, 7, partial({ kind: 'http-response', status: 200 }));
   },
   [
     [['would both return 200', 'seen ctrl2 in term 3, for 1 µs more; ctrl1 in term 2, for 1 µs more'], {}],

@@ -1,96 +1,81 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
-import { asMember } from '../../nodes/raft-cluster/types.ts';
-import type { ClockTrust } from '../tracking/clock-trust.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
+import { Checker } from '../checker.ts';
+import type { MemberState } from '../cluster.ts';
+import { isLeaderEndpoint } from '../leader-endpoint/expected-response.ts';
+import { ClockTrust } from '../tracking/clock-trust.ts';
 
 /**
- * Checks one-answer-200 among the nodes that currently lead or campaign. Heartbeats cause no work unless there are at
- * least two such nodes. The top of leadership.ts states the rule.
+ * Checks one-answer-200: at no instant do two nodes hold a valid lease, each by its own clock, and no node returns 200 on the
+ * leader endpoint while another one holds a valid lease. A paused node's lease counts too.
+ *
+ * A lease is safe only if all clocks advance at nearly the same rate, so the rule is exempt (see {@link ClockTrust}):
+ * a. while the clock of any member runs faster or slower than `clockDriftBound` allows;
+ * b. while a node is suspended, that is, paused with its clock stopped. An ordinary pause is not exempt;
+ * c. for two heartbeat timeouts after a or b has ended, because a lease that was measured with the faulty clock
+ *    can last that long.
  */
-export class LeaderRegistry {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly trust: ClockTrust;
-  /** The nodes whose role is leader, candidate or pre-candidate, including paused ones. */
-  private readonly active: number[] = [];
-
-  constructor(view: View, report: Reporter, trust: ClockTrust) {
-    this.view = view;
-    this.report = report;
-    this.trust = trust;
-  }
-
-  /** The nodes that currently lead or campaign. */
-  get contenders(): readonly number[] {
-    return this.active;
-  }
+export class LeaderRegistry extends Checker {
+  private readonly trust = this.use(ClockTrust.of(this.context, this.view));
+  /** The nodes that lead or campaign, including paused ones. Heartbeats cause no work unless there are two. */
+  private readonly active = new Set<number>();
+  /** The ids of the requests to the leader endpoint that have no response yet. */
+  private readonly healthChecks = new Set<number>();
 
   /** Handles a change of a member's role or term. */
   onRoleChange(node: number, state: MemberState): void {
-    const at = this.active.indexOf(node);
-    if (state.role.kind === 'follower') {
-      if (at >= 0) this.active.splice(at, 1);
-      return;
-    }
-    if (at < 0) this.active.push(node);
+    if (state.role.kind === 'follower') return this.onStop(node);
+    this.active.add(node);
     // Count a check if the node campaigns or leads while another node holds a lease.
-    for (const holder of this.active) {
-      if (holder !== node && this.holdsLease(holder)) this.report.exercise('one-answer-200');
-    }
-    this.onLeaseRenewal(node, state);
+    for (const holder of this.active)
+      if (holder !== node && this.leaseLeft(holder) > 0) this.report.exercise('one-answer-200');
+    this.onLeaseRenewal(node);
   }
 
   onStop(node: number): void {
-    const at = this.active.indexOf(node);
-    if (at >= 0) this.active.splice(at, 1);
+    this.active.delete(node);
   }
 
-  /** Checks that no other node holds a lease when a leader's lease may have started or been extended. */
-  onLeaseRenewal(node: number, state: MemberState): void {
-    if (this.active.length < 2 || state.role.kind !== 'leader' || !this.trust.isTrusted) return;
-    if (this.view.localClock(node) >= leaseUntil(state)) return;
-    for (const other of this.active) {
-      if (other === node) continue;
-      this.report.exercise('one-answer-200');
-      if (this.holdsLease(other)) this.reportOverlap(node, other);
-    }
+  /** Checks a member whose lease may have started or been extended. */
+  onLeaseRenewal(node: number): void {
+    if (this.active.size > 1 && this.leaseLeft(node) > 0) this.checkOthers(node, false);
   }
 
-  /** Checks that no other node holds a lease when a member returns 200 on the leader endpoint. */
-  onLeaderResponse(node: number): void {
+  onRequest(_node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'http' && isLeaderEndpoint(body)) this.healthChecks.add(id);
+  }
+
+  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    if (this.healthChecks.delete(id) && body.kind === 'http-response' && body.status === 200)
+      this.checkOthers(node, true);
+  }
+
+  private checkOthers(node: number, hasResponded: boolean): void {
     if (!this.trust.isTrusted) return;
     for (const other of this.active) {
       if (other === node) continue;
       this.report.exercise('one-answer-200');
-      if (this.holdsLease(other)) this.reportOverlap(node, other, true);
+      if (this.leaseLeft(other) <= 0) continue;
+      const isPaused = this.view.isPaused(node) || this.view.isPaused(other);
+      const overlap = isPaused ? 'both hold a lease by their own clocks' : 'would both return 200 now';
+      this.violate('one-answer-200', node, {
+        others: [other],
+        message: hasResponded
+          ? `${this.name(node)} returns 200 while ${this.name(other)} holds a lease.`
+          : `${this.name(node)} and ${this.name(other)} ${overlap}.`,
+        expected: 'at most one valid lease at any instant',
+        seen: `${this.describe(node)}; ${this.describe(other)}`,
+      });
     }
   }
 
-  private holdsLease(node: number): boolean {
-    const state = asMember(this.view.state(node));
-    return state !== undefined && this.view.localClock(node) < leaseUntil(state);
-  }
-
-  private reportOverlap(node: number, other: number, hasResponded = false): void {
-    const running = !this.view.isPaused(node) && !this.view.isPaused(other);
-    const names = `${this.view.name(node)} and ${this.view.name(other)}`;
-    this.report.violate('one-answer-200', {
-      node,
-      others: [other],
-      message: hasResponded
-        ? `${this.view.name(node)} returns 200 while ${this.view.name(other)} holds a lease.`
-        : running
-          ? `${names} would both return 200 now.`
-          : `${names} both hold a lease by their own clocks.`,
-      expected: 'at most one valid lease at any instant',
-      seen: `${this.describe(node)}; ${this.describe(other)}`,
-    });
+  private leaseLeft(node: number): Micros {
+    const state = this.stateOf(node);
+    return state === undefined ? 0 : leaseUntil(state) - this.view.localClock(node);
   }
 
   private describe(node: number): string {
-    const state = asMember(this.view.state(node));
-    if (state === undefined) return `${this.view.name(node)} is down`;
-    const left = leaseUntil(state) - this.view.localClock(node);
-    return `${this.view.name(node)} in term ${state.durable.term}, for ${left} µs more`;
+    return `${this.name(node)} in term ${this.stateOf(node)?.durable.term}, for ${this.leaseLeft(node)} µs more`;
   }
 }

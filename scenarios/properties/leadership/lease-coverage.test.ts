@@ -1,6 +1,7 @@
 import { configure, follower, voters } from '../testing/builders.ts';
 import { LEADING, LEASE, SILENT, imageOf, testCases } from '../testing/checker-cases.ts';
 import { LeaseCoverage } from './lease-coverage.ts';
+import { patched } from '../../testing/patch.ts';
 
 const guarded = { 'ctrl2.state.heardAt': 1 };
 const rival = { ...guarded, 'ctrl3.durable.log.entries.2': configure(2, voters(3).slice(2)) };
@@ -8,11 +9,18 @@ const rival = { ...guarded, 'ctrl3.durable.log.entries.2': configure(2, voters(3
 testCases(
   'requires a guarded voter in every quorum that can elect a leader',
   { now: 9, commit: 3, 'ctrl1.state.role.quorumSentAt': 0 },
-  (s, { world, report, checkers }) => {
-    const coverage = new LeaseCoverage(world, report, checkers.trust, LEASE - 1);
+  (s, { world, report }) => {
+    const coverage = new LeaseCoverage(
+      patched(s.context, { 'options.heartbeatTimeout': LEASE - 1 }),
+      world,
+      report,
+    );
+    // A new configuration has all leaders checked, so the leader appears only afterwards.
+    world.node(0).state = undefined;
     for (const commit of [s.commit, 1]) coverage.onCommit({ ...LEADING, commit });
     coverage.onConfiguration(0, LEADING.configuration);
     coverage.onConfiguration(2, follower(2, s.ctrl3.durable).configuration);
+    world.node(0).state = s.ctrl1.state;
     coverage.check(0, s.ctrl1.state);
   },
   [

@@ -1,7 +1,7 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
-import { asImage, asMember } from '../../nodes/raft-cluster/types.ts';
-import type { ClockTrust } from '../tracking/clock-trust.ts';
-import type { Configuration, Image, MemberState, Reporter, View } from '../cluster.ts';
+import { asImage } from '../../nodes/raft-cluster/types.ts';
+import { ClockTrust } from '../tracking/clock-trust.ts';
+import type { Configuration, ClusterContext, Image, MemberState } from '../cluster.ts';
 import {
   configurationsIn,
   describeMembers,
@@ -10,7 +10,10 @@ import {
   sameMembers,
   isActiveAs,
   termOf,
+  votersIn,
 } from '../tracking/log-reading.ts';
+import { Checker } from '../checker.ts';
+import { leadersIn } from '../tracking/leaders.ts';
 
 /**
  * Checks lease-covered, an invariant over global state that no node can see: while a lease is valid, the
@@ -26,29 +29,18 @@ import {
  * A voter that is down counts as guarded, because a restart starts a new guard; one that lost its disk never
  * votes again. The property is not checked while the clocks cannot be trusted (see {@link ClockTrust}).
  */
-export class LeaseCoverage {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly trust: ClockTrust;
-  /** The length of the vote guard, in microseconds of a voter's own clock; see {@link guardEnd}. */
-  private readonly guard: number;
+export class LeaseCoverage extends Checker {
+  private readonly trust = this.use(ClockTrust.of(this.context, this.view));
   /**
    * The active configuration of each node, or undefined if it never had one. It is kept while the node is
    * down.
    */
   private readonly active: (Configuration | undefined)[] = [];
-  /** The active configurations of all nodes, without duplicates. */
-  private distinct: Configuration[] = [];
+  /** Whether those configurations differ. */
+  private isDivided = false;
   /** The highest index that any member has committed, and its term. */
   private committed = 0;
   private committedTerm = 0;
-
-  constructor(view: View, report: Reporter, trust: ClockTrust, guard: number) {
-    this.view = view;
-    this.report = report;
-    this.trust = trust;
-    this.guard = guard;
-  }
 
   /** Records a member's commit index if it is the highest so far. */
   onCommit(state: MemberState): void {
@@ -60,15 +52,15 @@ export class LeaseCoverage {
   /** Records a member's new active configuration. */
   onConfiguration(node: number, configuration: Configuration): void {
     this.active[node] = configuration;
-    const distinct: Configuration[] = [];
-    for (const each of this.active) {
-      if (each === undefined || each.members.length === 0) continue;
-      const known = distinct.some(
-        (other) => other.index === each.index && sameMembers(other.members, each.members),
-      );
-      if (!known) distinct.push(each);
-    }
-    this.distinct = distinct;
+    const [first, ...others] = this.active.flatMap((each) => (each?.members.length ? each : []));
+    this.isDivided = others.some(
+      (each) => each.index !== first?.index || !sameMembers(each.members, first.members),
+    );
+    this.onConditions();
+  }
+
+  onConditions(): void {
+    for (const { node, state } of leadersIn(this.view)) this.check(node, state);
   }
 
   /**
@@ -82,21 +74,16 @@ export class LeaseCoverage {
     this.report.exercise('lease-covered');
     const end = this.view.trueTimeOf(node, until);
     const own = state.configuration;
-    if (!this.covers(node, own, end)) this.reportUncovered(node, own, end);
-    if (this.distinct.length < 2) return;
+    this.checkUnder(own, node, end);
+    if (!this.isDivided) return;
     for (let other = 0; other < this.active.length; other += 1) {
       if (this.active[other] === undefined) continue;
       const image = asImage(this.view.durable(other));
-      if (image === undefined || !this.isElectable(image)) continue;
+      if (image === undefined || !hasEntry(image, this.committed, this.committedTerm)) continue;
       const configuration = this.campaignConfigurationOf(other, image);
-      if (configuration === undefined || configuration.index === own.index) continue;
-      if (!this.covers(node, configuration, end)) this.reportUncovered(node, configuration, end);
+      if (configuration !== undefined && configuration.index !== own.index)
+        this.checkUnder(configuration, node, end);
     }
-  }
-
-  /** Returns whether a member with this disk image has every entry that is known to be committed. */
-  private isElectable(image: Image): boolean {
-    return hasEntry(image, this.committed, this.committedTerm);
   }
 
   /**
@@ -105,40 +92,28 @@ export class LeaseCoverage {
    * will use the configuration on the disk, whether it completes the step or restarts.
    */
   private campaignConfigurationOf(node: number, image: Image): Configuration | undefined {
-    const state = asMember(this.view.state(node));
+    const state = this.stateOf(node);
     return state?.durable === image ? this.active[node] : configurationsIn(image).at(-1);
   }
 
-  /**
-   * Returns whether a lease that lasts until the true time `end` is safe under this configuration: fewer than
-   * a majority of its voters can grant a vote before then.
-   */
-  private covers(leader: number, configuration: Configuration, end: number): boolean {
-    const { members } = configuration;
-    let unguarded = 0;
-    for (let i = 0; i < members.length; i += 1) {
-      const member = members[i];
-      if (member === undefined || member.suffrage !== 'voter' || member.id === leader) continue;
-      const state = asMember(this.view.state(member.id));
-      if (!isActiveAs(state, member)) continue;
-      if (this.view.trueTimeOf(member.id, guardEnd(state, this.guard)) < end) unguarded += 1;
-    }
-    return unguarded < majorityOf(members);
-  }
-
-  private reportUncovered(node: number, configuration: Configuration, end: number): void {
+  /** Checks that fewer than a majority of a configuration's voters can vote before a lease ends, at the true time `end`. */
+  private checkUnder({ members }: Configuration, node: number, end: number): void {
     const { view } = this;
-    const guards = configuration.members
+    const unguarded = votersIn(members, (voter) => {
+      const state = voter.id === node ? undefined : this.stateOf(voter.id);
+      return isActiveAs(state, voter) && view.trueTimeOf(voter.id, guardEnd(state, this.context)) < end;
+    });
+    if (unguarded < majorityOf(members)) return;
+    const guards = members
       .filter((member) => member.suffrage === 'voter' && member.id !== node)
       .map((member) => {
-        const state = asMember(view.state(member.id));
-        if (state === undefined) return `${view.name(member.id)} is down`;
-        const left = view.trueTimeOf(member.id, guardEnd(state, this.guard)) - end;
-        return `${view.name(member.id)} ${left < 0 ? `${-left} µs before` : `${left} µs after`} it`;
+        const state = this.stateOf(member.id);
+        if (state === undefined) return `${this.name(member.id)} is down`;
+        const left = view.trueTimeOf(member.id, guardEnd(state, this.context)) - end;
+        return `${this.name(member.id)} ${left < 0 ? `${-left} µs before` : `${left} µs after`} it`;
       });
-    this.report.violate('lease-covered', {
-      node,
-      message: `The lease of ${view.name(node)} is not covered: a majority of {${describeMembers(configuration.members, this.view)}} may vote before it ends.`,
+    this.violate('lease-covered', node, {
+      message: `The lease of ${this.name(node)} is not covered: a majority of {${describeMembers(members, this.view)}} may vote before it ends.`,
       expected: `a majority out of reach until the lease ends, in ${end - view.now} µs`,
       seen: `guards end: ${guards.join(', ')}`,
     });
@@ -146,12 +121,12 @@ export class LeaseCoverage {
 }
 
 /**
- * Returns the local time until which a voter grants no vote. That is `guard` after it last heard from the
- * leader of its term or started. For a leader, it is `guard` after it was elected or sent the last heartbeat
+ * Returns the local time until which a voter grants no vote. That is a heartbeat timeout after it last heard from the
+ * leader of its term or started. For a leader, it counts from when it was elected or sent the last heartbeat
  * that a quorum acknowledged.
  */
-export function guardEnd(state: MemberState, guard: number): number {
-  const { role } = state;
-  if (role.kind !== 'leader') return state.heardAt + guard;
-  return Math.max(role.quorumSentAt, role.electedAt) + guard;
+export function guardEnd(state: MemberState, { options }: ClusterContext): number {
+  const { role, heardAt } = state;
+  const from = role.kind === 'leader' ? Math.max(role.quorumSentAt, role.electedAt) : heardAt;
+  return from + options.heartbeatTimeout;
 }

@@ -17,17 +17,17 @@ const FOLLOWS = { role: { kind: 'follower', transfer: null } };
 
 it.each<[Patch, string[], Patch?]>([
   [{ 'role.round': 6, 'durable.log.length': 2 }, []],
-  [{ 'configuration.index': 2 }, ['onConfiguration', 'check']],
+  [{ 'configuration.index': 2 }, ['check', 'onConfiguration']],
   [{ commit: 2 }, ['onCommit']],
   [{ 'role.quorumSentAt': 5 }, ['check']],
   [{ 'role.quorumSentAt': 4 }, ['check', 'onContactMovedBack'], { 'role.quorumSentAt': 5 }],
   [{ 'role.transfer': {} }, ['onTransferChange']],
-  [{ 'durable.term': 3 }, ['onStep', 'check', 'onElection']],
-  [FOLLOWS, ['onStep', 'onStepDown']],
-  [{ ...FOLLOWS, 'durable.term': 3 }, ['onStep']],
+  [{ 'durable.term': 3 }, ['onVoteChange', 'check', 'onElection']],
+  [FOLLOWS, ['onVoteChange']],
+  [{ ...FOLLOWS, 'durable.term': 3 }, ['onVoteChange']],
   [{ leader: 1 }, ['onLeaderChange'], FOLLOWS],
-  [{ 'durable.vote': 1 }, ['onStep'], FOLLOWS],
-  [{ 'role.kind': 'pre-candidate' }, ['onStep'], FOLLOWS],
+  [{ 'durable.vote': 1 }, ['onVoteChange'], FOLLOWS],
+  [{ 'role.kind': 'pre-candidate' }, ['onVoteChange'], FOLLOWS],
   [{ 'role.transfer': {} }, [], FOLLOWS],
 ])('passes a step that sets %j to exactly %j', (change, expected, earlier = {}) => {
   const before = patched(LEADING, earlier);
@@ -36,8 +36,8 @@ it.each<[Patch, string[], Patch?]>([
   recordCalls(calls, SaveBacklog, 'onConfiguration');
   recordCalls(calls, LeaseCoverage, 'onCommit', 'check');
   recordCalls(calls, ForgottenLeader, 'onLeaderChange');
-  recordCalls(calls, VoteGuard, 'onStep');
-  recordCalls(calls, CheckQuorum, 'onElection', 'onStepDown', 'onContactMovedBack');
+  recordCalls(calls, VoteGuard, 'onVoteChange');
+  recordCalls(calls, CheckQuorum, 'onElection', 'onContactMovedBack');
   recordCalls(calls, TransferDeadline, 'onTransferChange');
   fixture.release(0, patched(before, change));
   expect(calls).toEqual(expected);

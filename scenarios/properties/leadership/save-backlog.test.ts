@@ -21,11 +21,11 @@ it.each<[boolean, Patch]>([
     { from: 1, to: 2, sentAt: 1, wait: 300_000, steadyFrom: 0, before: LEADING, after: LEADING },
     variation,
   );
-  const { world } = new Bench();
-  const backlog = new SaveBacklog(context, world);
+  const { world, report } = new Bench();
+  const backlog = new SaveBacklog(context, world, report);
   world.now = 28_002;
   backlog.onConfiguration(s.before, s.after);
-  backlog.onDeliver(s.from, s.to, s.sentAt);
+  backlog.onDeliver(s.from, s.to, undefined, s.sentAt);
   world.now += s.wait;
   expect(backlog.isBacklogged(1, 2, s.steadyFrom)).toBe(expected);
 });

@@ -1,7 +1,8 @@
 import type { Micros } from '../../../sim/index.ts';
 import { leaseSlack, longestTransit } from '../bounds.ts';
-import type { MemberState, View, ClusterContext } from '../cluster.ts';
+import type { MemberState } from '../cluster.ts';
 import { isVoterIn } from '../tracking/log-reading.ts';
+import { Checker } from '../checker.ts';
 
 /**
  * Detects leader-voter pairs whose messages queue behind saves, which exempts them from leader-stays. A node
@@ -11,11 +12,10 @@ import { isVoterIn } from '../tracking/log-reading.ts';
  *
  * Delays are measured in true time, from sending to processing, and not taken from the members' own state.
  */
-export class SaveBacklog {
-  private readonly view: View;
-  private readonly transit: Micros;
-  private readonly maxWait: Micros;
-  private readonly window: Micros;
+export class SaveBacklog extends Checker {
+  readonly deliversOf = ['append', 'append-response'];
+  /** A heartbeat round waits at most three times: the heartbeat at the peer, the response at the leader, and its next timer. */
+  private readonly maxDelay = longestTransit(this.context) + Math.floor(leaseSlack(this.context) / 3);
   /**
    * By ordered pair: the true time at which the last late message was processed. Unset if no message was
    * late.
@@ -24,22 +24,10 @@ export class SaveBacklog {
   /** By node: the true time at which a leader last made it a voter. Unset if it has always been one. */
   private readonly voterSince: Micros[] = [];
 
-  constructor(context: ClusterContext, view: View) {
-    const { heartbeatInterval, leaderLeaseTimeout } = context.options;
-    this.view = view;
-    this.transit = longestTransit(context);
-    // A heartbeat round waits at most three times: the heartbeat at the peer, the response at the leader, and
-    // the leader's next timer.
-    this.maxWait = Math.floor(leaseSlack(context) / 3);
-    // A message that was late before this window no longer affects the leader's quorum contact, which it
-    // checks at each heartbeat.
-    this.window = leaderLeaseTimeout + 2 * heartbeatInterval;
-  }
-
   /** Records whether a message that is being processed now has waited too long. */
-  onDeliver(from: number, to: number, sentAt: Micros): void {
+  onDeliver(from: number, to: number, _payload: unknown, sentAt: Micros): void {
     const { now } = this.view;
-    if (now - sentAt > this.transit + this.maxWait) this.lateAt[from * this.view.nodeCount + to] = now;
+    if (now - sentAt > this.maxDelay) this.lateAt[from * this.view.nodeCount + to] = now;
   }
 
   /** Records the members that a leader's new configuration turns into voters. */
@@ -60,6 +48,8 @@ export class SaveBacklog {
     const { now, nodeCount } = this.view;
     const outbound = this.lateAt[leader * nodeCount + voter] ?? -Infinity;
     const inbound = this.lateAt[voter * nodeCount + leader] ?? -Infinity;
-    return Math.max(outbound, inbound) >= now - this.window;
+    // A message that was late before that no longer affects the leader's quorum contact, which it checks at each heartbeat.
+    const { heartbeatInterval, leaderLeaseTimeout } = this.context.options;
+    return Math.max(outbound, inbound) >= now - leaderLeaseTimeout - 2 * heartbeatInterval;
   }
 }

@@ -2,7 +2,6 @@ import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import { follower } from '../testing/builders.ts';
 import { LEADING, SILENT, imageOf, testCases } from '../testing/checker-cases.ts';
-import { SaveBacklog } from './save-backlog.ts';
 import { SteadyLeadership } from './steady-leadership.ts';
 
 const candidate = patched(follower(1, imageOf(1)), { 'durable.term': 3, 'role.kind': 'candidate' });
@@ -24,14 +23,8 @@ testCases(
     candidate,
     inputs: [null],
   },
-  (s, { world, report, connectivity }) => {
-    const checker = new SteadyLeadership(
-      s.context,
-      world,
-      report,
-      connectivity,
-      new SaveBacklog(s.context, world),
-    );
+  (s, { world, report }) => {
+    const checker = new SteadyLeadership(s.context, world, report);
     checker.onLeaseRenewal(0, patched(s.before, { 'role.leaseForfeited': false }));
     for (const input of s.inputs) checker.onRoleChange(1, s.ctrl2.state, s.candidate, input);
     checker.onRoleChange(0, s.before, s.after, null);

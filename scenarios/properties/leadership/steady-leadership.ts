@@ -2,18 +2,13 @@ import type { Input } from '../../../sim/index.ts';
 import { leaseUntil } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../bounds.ts';
-import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
+import type { MemberState } from '../cluster.ts';
 import { grantingNode } from '../tracking/granted-vote.ts';
 import { configurationsIn, describeMembers, majorityOf, isVoterIn } from '../tracking/log-reading.ts';
-import type { Connectivity } from '../availability/connectivity.ts';
-import type { SaveBacklog } from './save-backlog.ts';
+import { SaveBacklog } from './save-backlog.ts';
 import { isMajority } from '../availability/majority.ts';
-
-/**
- * Whether a candidate was entitled to depose a leader, by a won pre-vote or by TimeoutNow. The value for one
- * that was not entitled appears in the violation message.
- */
-type Candidacy = 'legal' | 'without a majority of pre-votes';
+import { Checker } from '../checker.ts';
+import { leadersIn } from '../tracking/leaders.ts';
 
 /**
  * Checks leader-stays: a running leader that has held a lease does not step down while it is in steady
@@ -21,67 +16,33 @@ type Candidacy = 'legal' | 'without a majority of pre-votes';
  *
  * A leader is exempt if it transfers leadership or is no longer a voter. It may be deposed by a candidate
  * that won its pre-vote (vote-guard checks those pre-votes) or received TimeoutNow. A voter whose messages
- * wait for a backlog of saves does not count as steady, unless the leader has just made it a voter.
+ * wait for a backlog of saves does not count as steady, unless the leader has just made it a voter. Settings
+ * and profiles with which a leader cannot keep its lease exempt the run.
  */
-export class SteadyLeadership {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly connectivity: Connectivity;
-  private readonly backlog: SaveBacklog;
-  /**
-   * The time for which a majority must have been steady, so that no effect of an earlier fault can still
-   * reach the leader.
-   */
-  private readonly settlingTime: number;
-  /** Whether the settings and the profile allow a leader to keep its lease, so that the property applies. */
-  private readonly isChecked: boolean;
+export class SteadyLeadership extends Checker {
+  readonly backlog = this.use(new SaveBacklog(this.context, this.view, this.report));
   /** By node: whether it has held a lease in its current term as leader. */
   private readonly hasHeldLease: boolean[] = [];
-  /** The candidacies by term. The map grows only with the number of elections. */
-  private readonly candidacies = new Map<number, Candidacy>();
+  /** By term: whether any of its candidates was entitled to depose a leader, by a won pre-vote or by TimeoutNow. */
+  private readonly isEntitled = new Map<number, boolean>();
 
-  constructor(
-    context: ClusterContext,
-    view: View,
-    report: Reporter,
-    connectivity: Connectivity,
-    backlog: SaveBacklog,
-  ) {
-    this.view = view;
-    this.report = report;
-    this.connectivity = connectivity;
-    this.backlog = backlog;
-    const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout } = context.options;
-    this.settlingTime =
-      leaderLeaseTimeout + 2 * heartbeatTimeout + 2 * heartbeatInterval + 2 * longestRoundTrip(context);
-    this.isChecked = leadersAreSteady(context);
-  }
-
-  /** Records that a leader has held a lease. */
   onLeaseRenewal(node: number, state: MemberState): void {
-    if (this.hasHeldLease[node] === true || leaseUntil(state) < 0) return;
-    this.hasHeldLease[node] = true;
+    this.hasHeldLease[node] ||= leaseUntil(state) >= 0;
   }
 
-  /**
-   * Counts leader-stays as exercised, at the end of the run, for each leader that has held a lease and still
-   * leads.
-   */
-  end(leaders: readonly number[]): void {
-    for (const node of leaders) if (this.hasHeldLease[node] === true) this.report.exercise('leader-stays');
+  onEnd(): void {
+    for (const { node } of leadersIn(this.view))
+      if (this.hasHeldLease[node] === true) this.report.exercise('leader-stays');
   }
 
   /** Handles a change of a member's role or term. */
-  onRoleChange(
-    node: number,
-    was: MemberState | undefined,
-    now: MemberState,
-    input: Input<ClusterTypes> | null,
-  ): void {
-    if (was !== undefined) {
-      if (now.role.kind === 'candidate' || now.role.kind === 'leader') this.recordCandidacy(was, now, input);
-      if (was.role.kind === 'leader') this.checkLoss(node, was, now);
-    }
+  onRoleChange(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
+    if (now.role.kind === 'candidate' || now.role.kind === 'leader') this.recordCandidacy(was, now, input);
+    if (this.hasHeldLease[node] === true) this.checkLoss(node, was, now);
+    this.hasHeldLease[node] = false;
+  }
+
+  onStart(node: number): void {
     this.hasHeldLease[node] = false;
   }
 
@@ -93,7 +54,7 @@ export class SteadyLeadership {
     const { term } = now.durable;
     if (was.durable.term === term) return;
     if (this.hasHeldLease.includes(true)) this.report.exercise('leader-stays');
-    const isTransfer = input !== null && input.kind === 'receive' && input.message.kind === 'timeout-now';
+    const isTransfer = input?.kind === 'receive' && input.message.kind === 'timeout-now';
     const needed = majorityOf(now.configuration.members);
     let granted = 1;
     if (was.role.kind === 'pre-candidate') {
@@ -101,38 +62,34 @@ export class SteadyLeadership {
       const last = grantingNode(input, 'pre-vote', term);
       if (last >= 0 && !was.role.granted.includes(last)) granted += 1;
     }
-    if (isTransfer || granted >= needed) this.candidacies.set(term, 'legal');
-    else if (!this.candidacies.has(term)) this.candidacies.set(term, 'without a majority of pre-votes');
+    this.isEntitled.set(term, isTransfer || granted >= needed || this.isEntitled.get(term) === true);
   }
 
   private checkLoss(node: number, was: MemberState, now: MemberState): void {
-    if (!this.isChecked || this.hasHeldLease[node] !== true || was.role.kind !== 'leader') return;
+    if (!leadersAreSteady(this.context) || was.role.kind !== 'leader') return;
     if (was.role.transfer !== null || was.role.leaseForfeited) return;
     if (!isVoterIn(was.configuration, node, was.durable.incarnation)) return;
     this.report.exercise('leader-stays');
     let reason = 'it stepped down by itself';
     if (now.durable.term > was.durable.term) {
-      const candidacy = this.candidacies.get(now.durable.term);
-      if (candidacy === 'legal') return;
-      reason = `term ${now.durable.term}, ${candidacy === undefined ? 'which has no known candidate' : `whose candidate started its election ${candidacy}`}`;
+      const isEntitled = this.isEntitled.get(now.durable.term);
+      if (isEntitled === true) return;
+      reason = `term ${now.durable.term}, ${isEntitled === undefined ? 'which has no known candidate' : 'whose candidate started its election without a majority of pre-votes'}`;
     }
-    const from = this.view.now - this.settlingTime;
-    for (const configuration of configurationsIn(was.durable)) {
-      if (!this.hasSteadyMajority(node, configuration, from)) return;
-    }
-    const { view } = this;
-    this.report.violate('leader-stays', {
-      node,
-      message: `${view.name(node)} loses its leadership in term ${was.durable.term}, although it was in steady contact with a majority of {${describeMembers(was.configuration.members, this.view)}} for ${this.settlingTime} µs.`,
+    // After this time, no effect of an earlier fault can still reach the leader.
+    const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout } = this.context.options;
+    const settlingTime =
+      leaderLeaseTimeout + 2 * (heartbeatTimeout + heartbeatInterval + longestRoundTrip(this.context));
+    const from = this.view.now - settlingTime;
+    const isSteady = (voter: number): boolean =>
+      this.connectivity.heldSince('steady', node, voter, from) &&
+      !this.backlog.isBacklogged(node, voter, from);
+    if (!configurationsIn(was.durable).every(({ members }) => isMajority(this.view, members, isSteady)))
+      return;
+    this.violate('leader-stays', node, {
+      message: `${this.name(node)} loses its leadership in term ${was.durable.term}, although it was in steady contact with a majority of {${describeMembers(was.configuration.members, this.view)}} for ${settlingTime} µs.`,
       expected: 'it keeps leading, unless it transfers leadership or is removed',
       seen: reason,
     });
-  }
-
-  private hasSteadyMajority(leader: number, configuration: Configuration, from: number): boolean {
-    const isSteady = (node: number): boolean =>
-      this.connectivity.heldSince('steady', leader, node, from) &&
-      !this.backlog.isBacklogged(leader, node, from);
-    return isMajority(this.view, configuration.members, isSteady);
   }
 }

@@ -1,5 +1,5 @@
 import type { MemberState } from '../cluster.ts';
-import { memberOf, votersIn } from '../tracking/log-reading.ts';
+import { hasMember, votersIn } from '../tracking/log-reading.ts';
 import { isAddressed, RAFT_MESSAGES, raftRule, sentTo } from '../steps/step.ts';
 import type { Rule, RaftStep } from '../steps/step.ts';
 
@@ -78,7 +78,7 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
     on: ['append-response'],
     when: ({ message, before }) => message.term > before.durable.term && before.role.kind === 'leader',
     check: ({ from, message, before, after }) =>
-      after.durable.term === before.durable.term || isFromMember(before, from, message.incarnation)
+      after.durable.term === before.durable.term || hasMember(before.configuration, from, message.incarnation)
         ? null
         : `steps down in term ${before.durable.term} on a response from a node that is not a member`,
     expected: 'no change on a message from a node outside its configuration',
@@ -181,10 +181,6 @@ export function isFromLeader(step: {
   return step.message.term >= step.before.durable.term && isAddressed(step);
 }
 
-function isFromMember({ configuration }: MemberState, from: number, incarnation: number): boolean {
-  return memberOf(configuration, from)?.incarnation === incarnation;
-}
-
 /**
  * Returns whether a message carries a term or a leader that the member must accept, or is a response of an
  * earlier term.
@@ -200,7 +196,7 @@ function carriesRelevantTerm(
   }
   if (message.term === durable.term || durable.removed) return false;
   if (message.term < durable.term) return message.kind !== 'vote';
-  if (!isFromMember(before, from, message.incarnation)) return false;
+  if (!hasMember(before.configuration, from, message.incarnation)) return false;
   if (message.kind === 'append-response') return role.kind !== 'follower';
   if (message.to !== durable.incarnation) return false;
   if (message.kind === 'vote') return !message.preVote && !isGuarded(step as RaftStep<'vote'>);

@@ -19,10 +19,10 @@ testCases(
     input: { kind: 'receive', from: 2, message: { kind: 'vote' } },
   },
   (s, { world, report }) => {
-    const guard = new VoteGuard(world, report, 200_000);
+    const guard = new VoteGuard(s.context, world, report);
     if (s.restarts) guard.onStart(1);
     guard.onSend(1, 2, partial(s.sent));
-    guard.onStep(1, s.before, s.after, partial(s.input));
+    guard.onVoteChange(1, s.before, s.after, partial(s.input));
   },
   [
     [

@@ -1,8 +1,8 @@
 import type { Input } from '../../../sim/index.ts';
-import { asMember } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { MemberState, Payload, Reporter, View } from '../cluster.ts';
+import type { MemberState, Payload } from '../cluster.ts';
 import { guardEnd } from './lease-coverage.ts';
+import { Checker } from '../checker.ts';
 
 /**
  * Checks vote-guard, on which every lease depends: for one heartbeat timeout after hearing from a leader or
@@ -12,20 +12,12 @@ import { guardEnd } from './lease-coverage.ts';
  *
  * With `voteGuard: 'known-leader'`, the voter also grants nothing to a candidate while it knows another leader.
  */
-export class VoteGuard {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly guard: number;
+export class VoteGuard extends Checker {
+  readonly sendsOf = ['vote-response', 'timeout-now'];
   /** The terms whose leader has sent TimeoutNow. The set grows only with the number of transfers. */
   private readonly announced = new Set<number>();
   /** By node: the local time of its last start. */
   private readonly startedAt: number[] = [];
-
-  constructor(view: View, report: Reporter, guard: number) {
-    this.view = view;
-    this.report = report;
-    this.guard = guard;
-  }
 
   /** Records the start of a node, after which it must grant no vote for one heartbeat timeout. */
   onStart(node: number): void {
@@ -37,13 +29,13 @@ export class VoteGuard {
     if (payload.kind === 'timeout-now') {
       this.announced.add(payload.term);
     } else if (payload.kind === 'vote-response' && payload.granted && payload.preVote) {
-      const state = asMember(this.view.state(node));
+      const state = this.stateOf(node);
       if (state !== undefined) this.check(node, to, state, 'a pre-vote');
     }
   }
 
   /** Checks a step in which a member has voted or started an election. */
-  onStep(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
+  onVoteChange(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
     if (input === null || input.kind === 'request') return;
     if (input.kind === 'timer') {
       const startsElection = was.role.kind === 'follower' && now.role.kind !== 'follower';
@@ -63,29 +55,25 @@ export class VoteGuard {
     this.report.exercise('vote-guard');
     // A member that starts an election forgets its leader in the same step.
     if (candidate !== node) this.checkKnownLeader(node, candidate, state, what);
-    const sinceStart = (this.startedAt[node] ?? 0) + this.guard;
-    const left = Math.max(guardEnd(state, this.guard), sinceStart) - this.view.localClock(node);
+    const sinceStart = (this.startedAt[node] ?? 0) + this.context.options.heartbeatTimeout;
+    const left = Math.max(guardEnd(state, this.context), sinceStart) - this.view.localClock(node);
     if (left <= 0) return;
-    const { view } = this;
-    this.report.violate('vote-guard', {
-      node,
+    this.violate('vote-guard', node, {
       others: candidate === node ? [] : [candidate],
-      message: `${view.name(node)} grants ${view.name(candidate)} ${what} before its vote guard has expired.`,
+      message: `${this.name(node)} grants ${this.name(candidate)} ${what} before its vote guard has expired.`,
       expected: `nothing for ${left} µs more on its own clock: it has heard from a leader, or has started`,
-      seen: `${what} for ${view.name(candidate)}`,
+      seen: `${what} for ${this.name(candidate)}`,
     });
   }
 
   private checkKnownLeader(node: number, candidate: number, state: MemberState, what: string): void {
     const { leader, fixed } = state;
     if (fixed.options.voteGuard !== 'known-leader' || leader < 0 || leader === candidate) return;
-    const { view } = this;
-    this.report.violate('vote-guard', {
-      node,
+    this.violate('vote-guard', node, {
       others: [candidate],
-      message: `${view.name(node)} grants ${view.name(candidate)} ${what} while it knows ${view.name(leader)} as its leader.`,
+      message: `${this.name(node)} grants ${this.name(candidate)} ${what} while it knows ${this.name(leader)} as its leader.`,
       expected: 'nothing until it has forgotten that leader',
-      seen: `${what} for ${view.name(candidate)}`,
+      seen: `${what} for ${this.name(candidate)}`,
     });
   }
 }

@@ -10,7 +10,7 @@ const SECOND = 1_000_000;
 
 /** Three controllers, of which node 0 leads. The last one is preferred, unless all are. */
 function fixture(preferred: readonly number[] = [2]): ControllerFixture {
-  const b = new ControllerFixture(preferredLeader(documented, DEFAULTS.controller));
+  const b = new ControllerFixture(preferredLeader({ ...documented, controller: DEFAULTS.controller }));
   for (const node of [0, 1, 2]) {
     b.startController(node);
     const state = b.controller(node);
@@ -102,7 +102,7 @@ testCases(
   { ...PREFERENCE, step: {}, note: 'evicted' },
   (s, bench) => {
     const monitor = bench.monitor(
-      preferredLeader(s.context, partial({ preference: { preferredLeaderDelay: DELAY } })),
+      preferredLeader(patched(s.context, { 'controller.preference.preferredLeaderDelay': DELAY })),
     );
     for (const node of [1, 0]) monitor.onStep?.(node, undefined, partial(bench.world.state(node)), null);
     bench.runUntil(2 * SECOND);
@@ -133,7 +133,7 @@ testCases(
   { ...PREFERENCE, waits: [1, 2, 4, 8, 16, 32, 64, 64] },
   (s, bench) => {
     const monitor = bench.monitor(
-      preferredLeader(s.context, partial({ preference: { preferredLeaderDelay: DELAY } })),
+      preferredLeader(patched(s.context, { 'controller.preference.preferredLeaderDelay': DELAY })),
     );
     for (const node of [1, 0]) monitor.onStep?.(node, undefined, partial(bench.world.state(node)), null);
     for (const wait of s.waits) {

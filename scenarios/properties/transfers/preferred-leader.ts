@@ -1,36 +1,26 @@
-import { NOT_ADVERTISED, advertisementOf, reasonToHandOver } from '../../../core/controller/index.ts';
-import type { Advertisement } from '../../../core/controller/index.ts';
-import type { Replicated } from '../../../core/controller/index.ts';
-import type { RaftState } from '../../../core/raft/index.ts';
+import { advertisementOf, reasonToHandOver } from '../../../core/controller/index.ts';
+import type { ControllerState } from '../../../core/controller/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady, isLivenessChecked } from '../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { lastIndexOf, memberOf } from '../tracking/log-reading.ts';
-import { Connectivity } from '../availability/connectivity.ts';
-import { Waits } from '../time/waits.ts';
-import { declared } from '../declaration.ts';
+import { isVoterIn, lastIndexOf } from '../tracking/log-reading.ts';
+import { always, declared, eventually } from '../declaration.ts';
 import { Leaders } from '../tracking/leaders.ts';
-import type { Leadership } from '../tracking/leaders.ts';
+import { Checker, familyOf } from '../checker.ts';
 
-/** The properties that {@link preferredLeader} checks. */
 const PREFERRED_LEADER = declared({ tier: 'guarantee', subject: 'preference' }, [
-  {
-    id: 'hands-over-to-preferred',
-    sentence:
-      'A leader transfers leadership without a request only if it is not preferred itself, only to a preferred controller, and only after it has led for the delay and has waited for the delay since its last attempt, doubled for each attempt; so preferences never make leadership flap.',
-    requirements: ['S0.7'],
-    kind: 'always',
-  },
-  {
-    id: 'preferred-leads',
-    sentence:
-      'While nothing changes, and a preferred voter can exchange messages with a leader that is not preferred, that leader transfers leadership within the delay, doubled for each failed attempt, plus a bound.',
-    requirements: ['S0.3'],
-    kind: 'eventually',
-  },
+  always(
+    'hands-over-to-preferred',
+    'A leader transfers leadership without a request only if it is not preferred itself, only to a preferred controller, and only after it has led for the delay and has waited for the delay since its last attempt, doubled for each attempt; so preferences never make leadership flap.',
+    ['S0.7'],
+  ),
+  eventually(
+    'preferred-leads',
+    'While nothing changes, and a preferred voter can exchange messages with a leader that is not preferred, that leader transfers leadership within the delay, doubled for each failed attempt, plus a bound.',
+    ['S0.3'],
+  ),
 ]);
 
 /**
@@ -56,22 +46,19 @@ const SLACK = 1 * SECOND;
  */
 const MAX_BACKOFF = 64;
 
-/**
- * Returns the family of properties that ensure that preferred controllers become leaders, and that
- * unrequested transfers go only to them.
- */
-export function preferredLeader(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
-  return {
-    name: 'preferred-leader',
-    properties: PREFERRED_LEADER,
-    monitor: (view, report) => new PreferredLeaderMonitor(context, controller, view, report),
-  };
+/** A node's last attempt to transfer leadership to a preferred controller. */
+interface Attempt {
+  /** Its time by the node's own clock, from which the minimum wait for the next one counts. */
+  readonly atLocal: Micros;
+  /** The multiple of the delay that the node must wait, up to {@link MAX_BACKOFF}. */
+  readonly backoff: number;
 }
 
 /**
  * Checks that a leader transfers leadership to a preferred controller neither too early
  * (hands-over-to-preferred) nor too late (preferred-leads). "The delay" is the setting
- * `preferredLeaderDelay`.
+ * `preferredLeaderDelay`. The deadline restarts at any change of a link, a clock, a node or the membership, and while
+ * the preferred voter lags. It applies only with steady leaders, because one whose lease has gaps cannot decide on a transfer.
  *
  * The two properties use different clocks, whose values must never be compared with each other:
  *
@@ -82,160 +69,90 @@ export function preferredLeader(context: ClusterContext, controller: ControllerL
  *   The deadline depends on links and on other nodes, which share no local clock, so it includes a margin for
  *   drift. It is polled once per {@link CHECK_INTERVAL}.
  */
-class PreferredLeaderMonitor implements ClusterMonitor {
+class PreferredLeaderMonitor extends Checker {
   readonly stepsOf = ['raft'];
-  private readonly view: View;
-  private readonly report: Reporter;
-  readonly parts: readonly ClusterMonitor[];
-  private readonly connectivity: Connectivity;
-  private readonly delay: number;
-  private readonly electionTimeout: number;
-  private readonly isChecked: boolean;
-  private readonly leaders: Leaders;
-  /**
-   * By node: the true time of its last attempt to transfer leadership to a preferred controller, or 0. The
-   * deadline of the next attempt counts from here.
-   */
-  private readonly attemptedAt: number[] = [];
-  /**
-   * By node: the time of its last transfer attempt by its own clock, or -Infinity if it has made none since
-   * its start. The minimum wait before the next attempt counts from here.
-   */
-  private readonly attemptedLocal: number[] = [];
-  /**
-   * By node: the multiple of `preferredLeaderDelay` that it must wait before its next transfer attempt, from
-   * 1 to {@link MAX_BACKOFF}.
-   */
-  private readonly backoff: number[] = [];
-  private readonly preferred: boolean[] = [];
-  /** By node: what its settings make it advertise. */
-  private readonly advertised: Advertisement[] = [];
-  /** By node: the true time at which its configuration last changed while it led. */
-  private readonly membersSince: number[] = [];
+  private readonly leaders = this.use(Leaders.of(this.view));
+  private readonly delay = this.context.controller?.preference.preferredLeaderDelay ?? 0;
+  /** By node: its settings. */
+  private readonly settings: (ControllerState['fixed']['settings'] | undefined)[] = [];
+  /** By node: its last attempt since its start. */
+  private readonly attempts: (Attempt | undefined)[] = [];
+  /** By node: the true time of its last attempt, or of the last change of its configuration while it led. */
+  private readonly restartedAt: Micros[] = [];
   /** The true time at which the condition of a link, a clock or a node last changed. */
   private changedAt = 0;
-  /**
-   * By `leader/node`: the last true time at which the node's log lacked entries that the leader had committed
-   * by the monitor's previous poll.
-   */
-  private readonly laggedAt = new Map<string, number>();
-  /**
-   * By leader: its commit index at the monitor's latest poll and at the one before. Peers are compared with
-   * the older value, so that entries in flight do not count as lag.
-   */
-  private readonly commits: (readonly [latest: number, before: number])[] = [];
-  private readonly waits: Waits;
+  /** By `leader/node`: the last true time at which the node's log lacked entries that the leader had committed. */
+  private readonly laggedAt = new Map<string, Micros>();
+  /** By leader: its commit index at the last poll. Peers are compared with that, so that entries in flight are no lag. */
+  private readonly commits: number[] = [];
   private isPolling = false;
-
-  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.connectivity = Connectivity.of(context, view);
-    this.leaders = Leaders.of(view);
-    this.parts = [this.connectivity, this.leaders];
-    this.delay = controller.preference.preferredLeaderDelay;
-    this.electionTimeout = context.options.electionTimeout;
-    // A leader whose lease has gaps cannot decide on a transfer, so the bound needs steady leaders.
-    this.isChecked = isLivenessChecked(context) && leadersAreSteady(context);
-    this.waits = new Waits(view, report, this.connectivity);
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      this.attemptedAt.push(0);
-      this.attemptedLocal.push(-Infinity);
-      this.backoff.push(1);
-      this.preferred.push(false);
-      this.membersSince.push(0);
-    }
-  }
 
   onConditions(): void {
     this.changedAt = this.view.now;
   }
 
   onStop(node: number): void {
-    this.attemptedLocal[node] = -Infinity;
-    this.backoff[node] = 1;
+    this.attempts[node] = undefined;
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
     const now = asController(after);
     if (now === undefined) return;
     if (before === undefined) {
-      if (this.isChecked && now.fixed.settings.preferredLeader && !this.isPolling) this.startPolling();
-      this.preferred[node] = now.fixed.settings.preferredLeader;
-      this.advertised[node] = advertisementOf(now.fixed.settings);
+      if (now.fixed.settings.preferredLeader && !this.isPolling) this.startPolling();
+      this.settings[node] = now.fixed.settings;
     }
-    const leadership = this.leaders.leadership(node);
-    if (leadership === undefined) return;
-    const { view } = this;
-    // Restart the bound: a new voter has not been passed over yet, and a leader whose candidate has left
-    // waits for another.
+    // A new voter has not been passed over yet, and a leader whose candidate has left waits for another.
     const hasNewMembers = asController(before)?.raft.configuration.members !== now.raft.configuration.members;
-    if (hasNewMembers) this.membersSince[node] = view.now;
+    if (hasNewMembers && now.raft.role.kind === 'leader') this.restartedAt[node] = this.view.now;
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'leadership-gained' && this.preferred.includes(true))
+    if (note.kind === 'leadership-gained' && this.isAnyPreferred())
       this.report.exercise('hands-over-to-preferred');
     if (note.kind !== 'preferred-handover') return;
-    const { view } = this;
+    const { view, delay } = this;
+    const fail = (seen: string, expected: string): void => {
+      const message = `${this.name(node)} transfers leadership to ${this.name(note.to)}, ${seen}.`;
+      this.violate('hands-over-to-preferred', node, { others: [note.to], message, expected, seen });
+    };
     this.report.exercise('hands-over-to-preferred');
     // A transfer to a preferred controller also fulfils preferred-leads.
     this.report.exercise('preferred-leads');
-    this.attemptedAt[node] = view.now;
-    const leadership = this.leaders.leadership(node);
-    const led = leadership === undefined ? -1 : view.localClock(node) - leadership.sinceLocal;
+    this.restartedAt[node] = view.now;
+    const nowLocal = view.localClock(node);
+    const led = nowLocal - (this.leaders.leadership(node)?.sinceLocal ?? nowLocal + 1);
     // A handover for any other reason is left to the property of that feature.
     const isForPreference = note.reason === 'preferred';
-    if (isForPreference && this.preferred[node] === true)
-      this.violate(
-        node,
-        note.to,
-        'although it is preferred itself',
-        'a transfer only by a leader that is not preferred',
-      );
-    else if (isForPreference && this.preferred[note.to] !== true)
-      this.violate(node, note.to, 'which is not preferred', 'a preferred target');
-    else if (led < this.delay)
-      this.violate(node, note.to, `after leading for only ${led} µs`, `at least ${this.delay} µs as leader`);
-    this.checkBackoff(node, note.to);
+    if (isForPreference && this.isPreferred(node))
+      fail('although it is preferred itself', 'a transfer only by a leader that is not preferred');
+    else if (isForPreference && !this.isPreferred(note.to))
+      fail('which is not preferred', 'a preferred target');
+    else if (led < delay) fail(`after leading for only ${led} µs`, `at least ${delay} µs as leader`);
+    // Each attempt doubles the wait, so that a target that never takes over causes less and less disruption. As in the core,
+    // the backoff resets after twice the longest wait without an attempt.
+    const last = this.attempts[node] ?? { atLocal: -Infinity, backoff: 1 };
+    const waited = nowLocal - last.atLocal;
+    const backoff = waited > 2 * MAX_BACKOFF * delay ? 1 : last.backoff;
+    this.attempts[node] = { atLocal: nowLocal, backoff: Math.min(MAX_BACKOFF, 2 * backoff) };
+    if (waited < backoff * delay)
+      fail(`${waited} µs after its last attempt`, `at least ${backoff * delay} µs after it`);
   }
 
-  /**
-   * Checks, by the leader's own clock, that it has waited long enough since its previous transfer attempt.
-   * Each attempt doubles the required wait, so that a target that never takes over causes less and less
-   * disruption.
-   */
-  private checkBackoff(node: number, to: number): void {
-    const now = this.view.localClock(node);
-    const since = now - (this.attemptedLocal[node] ?? -Infinity);
-    // As in the core, the backoff resets after twice the longest wait without an attempt.
-    const isForgotten = since > 2 * MAX_BACKOFF * this.delay;
-    const backoff = isForgotten ? 1 : (this.backoff[node] ?? 1);
-    this.attemptedLocal[node] = now;
-    this.backoff[node] = Math.min(MAX_BACKOFF, 2 * backoff);
-    const minWait = backoff * this.delay;
-    if (since < minWait)
-      this.violate(node, to, `${since} µs after its last attempt`, `at least ${minWait} µs after it`);
+  private isPreferred(node: number): boolean {
+    return this.settings[node]?.preferredLeader === true;
+  }
+
+  private isAnyPreferred(): boolean {
+    return this.settings.some((each) => each?.preferredLeader === true);
   }
 
   private startPolling(): void {
     this.isPolling = true;
+    if (!isLivenessChecked(this.context) || !leadersAreSteady(this.context)) return;
     this.waits.every(CHECK_INTERVAL, () => {
-      for (let node = 0; node < this.preferred.length; node += 1) this.check(node);
+      for (let node = 0; node < this.view.nodeCount; node += 1) this.check(node);
     });
-  }
-
-  /**
-   * Returns the true time from which the leader's deadline for a transfer counts: the latest of its election,
-   * its last transfer attempt, its last membership change, and the last change of any link, clock or node.
-   */
-  private since(node: number, leadership: Leadership): number {
-    return Math.max(
-      leadership.since,
-      this.changedAt,
-      this.membersSince[node] ?? 0,
-      this.attemptedAt[node] ?? 0,
-    );
   }
 
   /**
@@ -247,14 +164,9 @@ class PreferredLeaderMonitor implements ClusterMonitor {
    * run: a new leader has none until a quorum responds, and an earlier transfer, which can take one election
    * timeout, forfeits it. The leader's own code has no such term.
    */
-  private boundOf(node: number): number {
-    return (
-      DETECTION_TIME +
-      CHECK_INTERVAL +
-      SLACK +
-      (this.backoff[node] ?? 1) * this.delay +
-      2 * this.electionTimeout
-    );
+  private boundOf(node: number): Micros {
+    const wait = (this.attempts[node]?.backoff ?? 1) * this.delay;
+    return DETECTION_TIME + CHECK_INTERVAL + SLACK + wait + 2 * this.context.options.electionTimeout;
   }
 
   /**
@@ -263,58 +175,35 @@ class PreferredLeaderMonitor implements ClusterMonitor {
    */
   private check(node: number): void {
     const { view } = this;
-    const leadership = this.leaders.leadership(node);
-    if (leadership === undefined || this.preferred[node] === true) return;
-    const state = asController(view.state(node));
-    if (state === undefined) return;
-    const unchanged = this.since(node, leadership);
-    this.commits[node] = [state.raft.commit, this.commits[node]?.[0] ?? 0];
-    for (let other = 0; other < this.preferred.length; other += 1) {
-      if (this.preferred[other] !== true || !this.isRunningVoter(state.raft, other)) continue;
-      const [own = NOT_ADVERTISED, theirs = NOT_ADVERTISED] = [this.advertised[node], this.advertised[other]];
-      if (reasonToHandOver(own, theirs) === null) continue;
+    const [leadership, state, own] = [this.leaders.leadership(node), this.stateOf(node), this.settings[node]];
+    if (leadership === undefined || state === undefined || own?.preferredLeader !== false) return;
+    const unchanged = Math.max(leadership.since, this.changedAt, this.restartedAt[node] ?? 0);
+    const committed = this.commits[node] ?? 0;
+    this.commits[node] = state.commit;
+    for (const [other, theirs] of this.settings.entries()) {
+      const disk = this.stateOf(other)?.durable;
+      if (
+        theirs?.preferredLeader !== true ||
+        !disk ||
+        !isVoterIn(state.configuration, other, disk.incarnation)
+      )
+        continue;
+      if (reasonToHandOver(advertisementOf(own), advertisementOf(theirs)) === null) continue;
       // Catching up has no time limit here; the delay starts only afterwards.
-      const since = Math.max(unchanged, this.caughtUpSince(node, other));
-      if (view.now < since + this.boundOf(node)) continue;
-      if (!this.connectivity.heldSince('works', node, other, since)) continue;
-      this.report.violate('preferred-leads', {
-        node,
+      if (lastIndexOf(disk.log) < committed) this.laggedAt.set(`${node}/${other}`, view.now);
+      const since = Math.max(unchanged, this.laggedAt.get(`${node}/${other}`) ?? 0);
+      if (view.now < since + this.boundOf(node) || !this.connectivity.heldSince('works', node, other, since))
+        continue;
+      return this.violate('preferred-leads', node, {
         others: [other],
-        message: `${view.name(node)} has led for ${view.now - since} µs while nothing changed, although ${view.name(other)} is preferred and reachable.`,
+        message: `${this.name(node)} has led for ${view.now - since} µs while nothing changed, although ${this.name(other)} is preferred and reachable.`,
         expected: `a transfer within ${this.boundOf(node)} µs`,
         seen: 'none',
         since,
       });
-      return;
     }
   }
-
-  /**
-   * Returns the true time since which the other node has had all committed entries, except those still in
-   * flight.
-   */
-  private caughtUpSince(node: number, other: number): number {
-    const key = `${node}/${other}`;
-    const [, before] = this.commits[node] ?? [0, 0];
-    const held = asController(this.view.state(other))?.raft.durable.log;
-    if (held === undefined || lastIndexOf(held) < before) this.laggedAt.set(key, this.view.now);
-    return this.laggedAt.get(key) ?? 0;
-  }
-
-  /** Returns whether a node is a voter in the leader's configuration and runs as that incarnation. */
-  private isRunningVoter(leading: RaftState<Replicated>, node: number): boolean {
-    const running = asController(this.view.state(node));
-    const member = memberOf(leading.configuration, node);
-    return (
-      member !== undefined &&
-      member.suffrage === 'voter' &&
-      running?.raft.durable.incarnation === member.incarnation
-    );
-  }
-
-  private violate(node: number, to: number, what: string, expected: string): void {
-    const { view } = this;
-    const message = `${view.name(node)} transfers leadership to ${view.name(to)}, ${what}.`;
-    this.report.violate('hands-over-to-preferred', { node, others: [to], message, expected, seen: what });
-  }
 }
+
+/** The family of properties that preferred controllers become leaders, and that unrequested transfers go only to them. */
+export const preferredLeader = familyOf('preferred-leader', PREFERRED_LEADER, PreferredLeaderMonitor);

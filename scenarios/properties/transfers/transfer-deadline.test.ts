@@ -1,6 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import { patched } from '../../testing/patch.ts';
-import { LEADING, SILENT, testCases } from '../testing/checker-cases.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import { TransferDeadline } from './transfer-deadline.ts';
 
 const transferring = patched(LEADING, { 'role.transfer': { request: 0, target: 1, announced: false } });
@@ -21,11 +21,11 @@ testCases(
     const { world } = bench;
     const checker = new TransferDeadline(s.context, world, bench.report);
     checker.onTransferChange(0, LEADING, s.first);
-    checker.onTransferLogged(0);
+    checker.onNote(0, partial({ kind: 'transfer-started' }));
     world.now = 7;
     checker.onTransferChange(0, s.first, s.second);
-    if (s.isLoggedAgain) checker.onTransferLogged(0);
-    checker.onResponse(s.answered);
+    if (s.isLoggedAgain) checker.onNote(0, partial({ kind: 'transfer-started' }));
+    checker.onRespond(0, s.answered);
     Object.assign(world.node(0), { state: s.second }, s.later);
     if (s.hasStopped) bench.connectivity.time.onStop(0);
     bench.runUntil(220_000);

@@ -1,12 +1,13 @@
 import { isInternal } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
-import { asController, asMember } from '../../nodes/raft-cluster/types.ts';
+import type { Transfer } from '../../../core/raft/index.ts';
+import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { Connectivity } from '../availability/connectivity.ts';
 import { transferWithin } from '../bounds.ts';
-import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-import { Waits } from '../time/waits.ts';
+import type { MemberState } from '../cluster.ts';
 import type { Wait } from '../time/waits.ts';
+import { Checker } from '../checker.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /**
  * Checks transfer-ends: within an election timeout by its own clock, a member that has started a leadership
@@ -16,24 +17,14 @@ import type { Wait } from '../time/waits.ts';
  * After TimeoutNow there may be another leader, so a leader that has sent it must never abandon the transfer
  * and keep leading.
  */
-export class TransferDeadline {
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly timeout: Micros;
-  private readonly waits: Waits;
+export class TransferDeadline extends Checker {
+  private readonly timeout = transferWithin(this.context.options);
   /** By node: its latest transfer, in the state in which that began. */
   private readonly latest: Transfer[] = [];
   /** By node: the local time at which it has last logged the start of a transfer. */
   private readonly loggedAt: Micros[] = [];
   /** The ids of the transfer requests that have no response yet. */
   private readonly pendingRequests = new Set<number>();
-
-  constructor(context: ClusterContext, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.timeout = transferWithin(context.options);
-    this.waits = new Waits(view, report, Connectivity.of(context, view));
-  }
 
   /** Handles a change of a leader's transfer state, and starts the deadline of a new transfer. */
   onTransferChange(node: number, was: MemberState, now: MemberState): void {
@@ -47,14 +38,12 @@ export class TransferDeadline {
     this.waits.start(this.expectEnd(node, transfer, now.durable.term));
   }
 
-  /** Records that a leader has logged the start of a transfer. */
-  onTransferLogged(node: number): void {
-    this.loggedAt[node] = this.view.localClock(node);
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'transfer-started') this.loggedAt[node] = this.view.localClock(node);
   }
 
-  /** Records the response to a request. */
-  onResponse(request: number): void {
-    if (this.pendingRequests.size > 0) this.pendingRequests.delete(request);
+  onRespond(_node: number, request: number): void {
+    this.pendingRequests.delete(request);
   }
 
   /** Reports a violation if a leader has dropped a transfer after sending TimeoutNow, and still leads. */
@@ -63,10 +52,9 @@ export class TransferDeadline {
     if (before?.announced !== true) return;
     this.report.exercise('transfer-ends');
     if (now.role.kind !== 'leader') return;
-    this.report.violate('transfer-ends', {
-      node,
+    this.violate('transfer-ends', node, {
       others: [before.target],
-      message: `${this.view.name(node)} still leads in term ${now.durable.term}, although it has sent TimeoutNow to ${this.view.name(before.target)}.`,
+      message: `${this.name(node)} still leads in term ${now.durable.term}, although it has sent TimeoutNow to ${this.name(before.target)}.`,
       expected: 'it steps down, because there may be another leader',
       seen: `still leader, with ${transferOf(now) === null ? 'no' : 'another'} transfer`,
     });
@@ -77,7 +65,7 @@ export class TransferDeadline {
     const { view, waits } = this;
     const beganAt = view.localClock(node);
     const ongoing = (): Transfer | null => {
-      const state = asMember(view.state(node));
+      const state = this.stateOf(node);
       return state !== undefined && this.latest[node] === begun ? transferOf(state) : null;
     };
     const since = yield* waits.untilOverdue(node, this.timeout, () => {
@@ -88,13 +76,12 @@ export class TransferDeadline {
         this.pendingRequests.has(begun.request) || awaitsEndedTransfer(asController(view.state(node)));
       return isOwed ? beganAt : null;
     });
-    const [state, transfer] = [asMember(view.state(node)), ongoing()];
+    const [state, transfer] = [this.stateOf(node), ongoing()];
     if (since === null || state === undefined) return;
-    this.report.violate('transfer-ends', {
-      node,
+    this.violate('transfer-ends', node, {
       message: transfer
-        ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${term}.`
-        : `${view.name(node)} has not responded to the request for the transfer that it started in term ${term}.`,
+        ? `${this.name(node)} has still not ended the transfer to ${this.name(transfer.target)} that it started in term ${term}.`
+        : `${this.name(node)} has not responded to the request for the transfer that it started in term ${term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
       since: waits.trueTimeOfPast(node, since),
       ...(this.pendingRequests.has(begun.request) && { request: begun.request }),
@@ -110,13 +97,6 @@ function awaitsEndedTransfer(controller: ControllerState | undefined): boolean {
   return operations.some(({ operation, waiting }) => waiting && operation.verb === 'transfer-leadership');
 }
 
-interface Transfer {
-  readonly request: number;
-  readonly target: number;
-  /** Whether the leader has sent TimeoutNow to the target. */
-  readonly announced: boolean;
-}
-
 /**
  * Returns whether two states describe the same transfer. The request id is not enough, because all transfers
  * that a leader starts by itself share one id.
@@ -127,7 +107,6 @@ function isSame(before: Transfer, now: Transfer): boolean {
 }
 
 /** Returns the transfer that a member is carrying out, as leader or as former leader, or null. */
-function transferOf(state: MemberState): Transfer | null {
-  const { role } = state;
+export function transferOf({ role }: MemberState): Transfer | null {
   return role.kind === 'leader' || role.kind === 'follower' ? role.transfer : null;
 }

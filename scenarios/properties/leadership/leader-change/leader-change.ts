@@ -1,10 +1,10 @@
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import type { Fault, Micros } from '../../../../sim/index.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
-import { asBalancer, asClient, asMember } from '../../../nodes/raft-cluster/types.ts';
+import { asBalancer, asClient } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
-import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
-import { declared } from '../../declaration.ts';
+import type { ClusterContext, ClusterFamily } from '../../cluster.ts';
+import { declared, eventually } from '../../declaration.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import { isServerUp } from '../../leader-endpoint/balancer-routing.ts';
 import { UndisturbedPeriod } from '../../availability/undisturbed.ts';
@@ -15,23 +15,19 @@ import type { ClientOutcome } from '../../../nodes/raft-cluster/client-state.ts'
 import { Leaders } from '../../tracking/leaders.ts';
 import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';
 import type { ClientRequest, RequestListener } from '../../tracking/open-requests.ts';
+import { Checker } from '../../checker.ts';
 
-/** The properties that {@link leaderChange} checks. */
 const LEADER_CHANGE = declared({ tier: 'guarantee', subject: 'cluster' }, [
-  {
-    id: 'handover-serves-clients',
-    sentence:
-      'If a leader hands over and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark the new leader up, plus three requests through a follower, even if it stays connected to the old leader.',
-    requirements: ['S3.3'],
-    kind: 'eventually',
-  },
-  {
-    id: 'failover-serves-clients',
-    sentence:
-      "If a leader crashes and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark it down and its elected successor up, plus the client's attempt timeout and three requests through a follower.",
-    requirements: ['S3.3'],
-    kind: 'eventually',
-  },
+  eventually(
+    'handover-serves-clients',
+    'If a leader hands over and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark the new leader up, plus three requests through a follower, even if it stays connected to the old leader.',
+    ['S3.3'],
+  ),
+  eventually(
+    'failover-serves-clients',
+    "If a leader crashes and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark it down and its elected successor up, plus the client's attempt timeout and three requests through a follower.",
+    ['S3.3'],
+  ),
 ]);
 
 /** The property and the measure of each cause of a change of leader. */
@@ -67,29 +63,18 @@ export function leaderChange(context: ClusterContext): ClusterFamily {
   };
 }
 
-class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
-  readonly parts: readonly ClusterMonitor[];
-  private readonly context: ClusterContext;
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly balancer: number;
-  private readonly undisturbed: UndisturbedPeriod;
-  private readonly leaders: Leaders;
-  private readonly requests: OpenRequests;
+/**
+ * Follows a handover, or a crash of the leader, in a cluster that has been healthy until then. The promises end with any
+ * other fault, election, transfer or change of the membership, and apply only to the settings that service-bounds.ts lists.
+ */
+class LeaderChangeMonitor extends Checker implements RequestListener {
+  private readonly balancer = balancerNode(this.view);
+  private readonly undisturbed = new UndisturbedPeriod(this.context, this.view);
+  private readonly leaders = this.use(Leaders.of(this.view));
+  private readonly requests: OpenRequests = this.use(OpenRequests.of(this.view, this));
   private change: Change | null = null;
   /** By client behind the balancer: the true time at which it was last served, or ceased to be idle. */
   private readonly waitingSince = new Map<number, Micros>();
-
-  constructor(context: ClusterContext, view: View, report: Reporter) {
-    this.context = context;
-    this.view = view;
-    this.report = report;
-    this.balancer = balancerNode(view);
-    this.undisturbed = new UndisturbedPeriod(context, view);
-    this.leaders = Leaders.of(view);
-    this.requests = OpenRequests.of(view, this);
-    this.parts = [this.leaders, this.requests];
-  }
 
   private get leader(): number {
     return this.leaders.lastElected;
@@ -145,10 +130,9 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
       if (operation === undefined || !('key' in operation) || view.now < deadline) continue;
       const from = Math.max(since, change.at);
       const request = this.requests.find(({ client }) => client === node);
-      this.report.violate(CAUSES[change.cause].property, {
-        node,
+      this.violate(CAUSES[change.cause].property, node, {
         others: [change.oldLeader, this.leader],
-        message: `${view.name(node)} is not served after the ${change.cause} of ${view.name(change.oldLeader)}, although ${view.name(this.leader)} leads.`,
+        message: `${this.name(node)} is not served after the ${change.cause} of ${this.name(change.oldLeader)}, although ${this.name(this.leader)} leads.`,
         expected: `a served operation within ${durationOfMicros(deadline - from)}`,
         seen: 'none',
         since: from,
@@ -223,7 +207,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
     const nodes = memberNodes(view);
     if (balancer === undefined || nodes.some((node) => isServerUp(balancer, node) !== (node === leader)))
       return false;
-    const running = nodes.flatMap((node) => asMember(view.state(node)) ?? []);
+    const running = nodes.flatMap((node) => this.stateOf(node) ?? []);
     const newest = Math.max(...running.map(({ commit }) => commit));
     const followers = running.filter(({ fixed }) => fixed.self !== leader);
     const load = 2 * this.waitingSince.size;
