@@ -2,19 +2,17 @@ import { violationOf } from '../../../sim/checks/acceptance/missed-goal.ts';
 import type { AcceptanceResult } from '../../../sim/checks/property/acceptance-result.ts';
 import { livenessExemptions } from '../bounds.ts';
 import type { ClusterContext, ClusterFamily, Reporter, View } from '../cluster.ts';
-import { declared } from '../declaration.ts';
+import { declared, eventually } from '../declaration.ts';
 
 /** The id of the property that the whole acceptance phase succeeds. */
 export const ACCEPTS_WORK = 'accepts-work';
 
 const PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' }, [
-  {
-    id: ACCEPTS_WORK,
-    sentence:
-      'In the acceptance phase, the cluster recovers from the faults, and each step of the routine succeeds within a bound that follows from the settings.',
-    requirements: ['C4', 'S0.7', 'S3.3'],
-    kind: 'eventually',
-  },
+  eventually(
+    ACCEPTS_WORK,
+    'In the acceptance phase, the cluster recovers from the faults, and each step of the routine succeeds within a bound that follows from the settings.',
+    ['C4', 'S0.7', 'S3.3'],
+  ),
 ]);
 
 /** By the name of a goal: the measure of its duration, and the narrower property that it also decides. */

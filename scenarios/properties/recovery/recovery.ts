@@ -1,7 +1,6 @@
 import { isMember } from '../../../core/raft/index.ts';
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { asMember } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import {
   everywhereWithin,
@@ -10,9 +9,8 @@ import {
   isLivenessChecked,
   longestRoundTrip,
 } from '../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
+import type { ClusterFamily, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { hasWorkingMajority } from '../availability/majority.ts';
-import { Connectivity } from '../availability/connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
 import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
 import type { Obstacle } from '../../../sim/checks/property/acceptance-result.ts';
@@ -20,17 +18,15 @@ import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { isUp } from '../../nodes/balancer/server-health.ts';
 import { BALANCER } from '../../nodes/raft-cluster/system.ts';
 import { balancerOf } from '../tracking/balancer-of.ts';
-import { declared } from '../declaration.ts';
+import { declared, eventually } from '../declaration.ts';
+import { Checker } from '../checker.ts';
 
-/** The property that {@link recovery} checks. */
 const RECOVERY = declared({ tier: 'guarantee', subject: 'cluster' }, [
-  {
-    id: 'recovers',
-    sentence:
-      'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client has its response, a new write and a linearizable read are served to every client that requests them, the term no longer grows, and no backlog remains.',
-    requirements: ['C4', 'S0.7', 'S3.3'],
-    kind: 'eventually',
-  },
+  eventually(
+    'recovers',
+    'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client has its response, a new write and a linearizable read are served to every client that requests them, the term no longer grows, and no backlog remains.',
+    ['C4', 'S0.7', 'S3.3'],
+  ),
 ]);
 
 /** Returns the family with the property that the cluster recovers once the faults are over. */
@@ -38,14 +34,12 @@ export function recovery(context: ClusterContext): ClusterFamily {
   return {
     name: 'recovery',
     properties: RECOVERY,
-    monitor: (view, report) =>
-      hasQuietPeriod(context, view) ? new RecoveryMonitor(context, view, report) : {},
+    monitor(view, report) {
+      // Without a quiet period before it, the acceptance phase alone decides the property.
+      const hasQuietPeriod = context.acceptance === undefined || context.acceptance.from > view.recoveryFrom;
+      return hasQuietPeriod && isLivenessChecked(context) ? new RecoveryMonitor(context, view, report) : {};
+    },
   };
-}
-
-/** Without a quiet period before it, the acceptance phase alone decides the property. */
-function hasQuietPeriod({ acceptance }: ClusterContext, view: View): boolean {
-  return acceptance === undefined || acceptance.from > view.recoveryFrom;
 }
 
 /** The shortest interval between checks, which limits the precision of `recoveryMs`. */
@@ -68,28 +62,21 @@ const SETTLED_SLOWDOWN = 10;
  * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
  * once after both the time limit and the start of the last client operation.
  *
- * The periodic checks only record what they find. A violation is reported at the end of the quiet period.
+ * The periodic checks only record what they find. A violation is reported at the end of the quiet period. The
+ * run is exempt if it ends too early, if no majority is connected, or if its settings rule out liveness.
  */
-class RecoveryMonitor implements ClusterMonitor {
+class RecoveryMonitor extends Checker {
   readonly sendsOf = ['timeout-now'];
-  private readonly view: View;
-  private readonly report: Reporter;
-  readonly parts: readonly ClusterMonitor[];
-  private readonly connectivity: Connectivity;
-  private readonly unserved: UnservedOperations;
-  private readonly isChecked: boolean;
-  private readonly expectsSteadyLeader: boolean;
-  private readonly bound: number;
-  private readonly settlingTime: number;
-  private readonly checkInterval: number;
-  private readonly growth: LogGrowth;
-  private readonly time: RecoveryTime;
-  /**
-   * The true time from which everything works again. `due` is the time by which a leader must be back.
-   * `onConditions` can postpone both until `term` is set, and keeps `unserved.due` equal to `due`.
-   */
-  private from: number;
-  private due: number;
+  private readonly bound = leaderReturnsWithin(this.context);
+  private readonly settlingTime = settlingTimeOf(this.context);
+  private readonly checkInterval = Math.max(MIN_CHECK_INTERVAL, Math.ceil(this.bound / CHECKS_PER_BOUND));
+  private readonly growth = new LogGrowth(everywhereWithin(this.context));
+  private readonly time = new RecoveryTime(this.settlingTime + SETTLED_SLOWDOWN * this.checkInterval);
+  private readonly unserved = this.use(new UnservedOperations(this.context, this.view, this.report));
+  /** The last true time before the acceptance phase, or Infinity if the quiet period lasts until the run ends. */
+  private readonly quietUntil = (this.context.acceptance?.from ?? Infinity) - 1;
+  /** The true time from which everything works again. It can be postponed until `term` is set. */
+  private from = this.view.recoveryFrom;
   /**
    * The highest term at the time by which a leader had to be back after the faults, or -1 before that time.
    */
@@ -109,33 +96,17 @@ class RecoveryMonitor implements ClusterMonitor {
   /** Why the cluster was not settled. It is null exactly while `settledAt` is not -1. */
   private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
   /** The true time of the next check. */
-  private nextCheckAt: number;
-  /** The last true time before the acceptance phase, or Infinity if the quiet period lasts until the run ends. */
-  private readonly quietUntil: Micros;
+  private nextCheckAt = Infinity;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
-    const { options, profile } = context;
-    this.view = view;
-    this.report = report;
-    this.connectivity = Connectivity.of(context, view);
-    this.isChecked = isLivenessChecked(context);
-    this.expectsSteadyLeader = leadersAreSteady(context);
-    this.bound = leaderReturnsWithin(context);
-    const roundTrip = longestRoundTrip(context);
-    this.settlingTime =
-      2 * options.heartbeatTimeout +
-      8 * options.heartbeatInterval +
-      10 * (roundTrip + 4 * profile.disk.latency[1]);
-    this.checkInterval = Math.max(MIN_CHECK_INTERVAL, Math.ceil(this.bound / CHECKS_PER_BOUND));
-    this.growth = new LogGrowth(everywhereWithin(context));
-    this.time = new RecoveryTime(this.settlingTime + SETTLED_SLOWDOWN * this.checkInterval);
-    this.from = view.recoveryFrom;
-    this.due = this.from + this.bound;
-    this.unserved = new UnservedOperations(context, view, this.due);
-    this.parts = [this.connectivity, this.unserved.requests];
-    this.nextCheckAt = this.from;
-    this.quietUntil = (context.acceptance?.from ?? Infinity) - 1;
-    if (this.isChecked) report.wakeAt(this.from, () => this.sample());
+    super(context, view, report);
+    this.unserved.due = this.due;
+    this.checkBy(this.from);
+  }
+
+  /** The true time by which a leader must be back. */
+  private get due(): Micros {
+    return this.from + this.bound;
   }
 
   /** Checks soon after an operation, because with random message loss the cluster may be settled only briefly. */
@@ -148,19 +119,12 @@ class RecoveryMonitor implements ClusterMonitor {
     if (payload.kind === 'timeout-now') this.handedOverIn = Math.max(this.handedOverIn, payload.term);
   }
 
-  onLost(from: number, to: number): void {
-    if (!this.isChecked) return;
-    this.unserved.onMessageLost(from);
-    this.unserved.onMessageLost(to);
-  }
-
   onConditions(): void {
     if (this.view.now < this.view.recoveryFrom || this.term >= 0) return;
     const { clearFrom } = this.connectivity;
     if (clearFrom <= this.view.now || clearFrom <= this.from) return;
     // On ordered links, messages that were sent while they were slow have yet to arrive.
     this.from = clearFrom;
-    this.due = this.from + this.bound;
     this.unserved.due = this.due;
   }
 
@@ -196,36 +160,32 @@ class RecoveryMonitor implements ClusterMonitor {
 
   private conclude(): void {
     const { view } = this;
-    // Nothing can be checked if the run ends too early, or if no majority is connected.
-    if (!this.isChecked || this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
+    if (this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
     if (!hasWorkingMajority(view, this.connectivity, this.from)) return;
     this.checkSettled(true);
     this.report.exercise('recovers');
     const reasons: Obstacle[] = [];
-    if (this.settledAt < 0 && this.missing !== null) reasons.push(this.missing);
+    if (this.missing !== null) reasons.push(this.missing);
     const grown = this.highestTerm();
-    if (this.expectsSteadyLeader && !this.handedOver && grown > this.term) {
+    if (leadersAreSteady(this.context) && !this.handedOver && grown > this.term)
       reasons.push({
         nodes: [],
         what: `the term has grown from ${this.term} to ${grown} since a leader was due`,
       });
-    }
     reasons.push(...this.unserved.outstanding());
     if (reasons.length === 0) {
-      if (this.time.from >= 0) {
-        this.report.measure('recoveryMs', Math.round((this.time.from - view.recoveryFrom) / 1000));
-      }
+      const took = this.time.from - view.recoveryFrom;
+      if (this.time.from >= 0) this.report.measure('recoveryMs', Math.round(took / 1000));
       return;
     }
     const balancer = describeIdleBalancer(view);
     if (balancer !== null) reasons.unshift({ nodes: [], what: balancer });
-    this.report.violate('recovers', {
-      node: null,
+    this.violate('recovers', null, {
       message: `The cluster has not recovered ${view.now - view.recoveryFrom} µs after the last fault.`,
       expected: 'a settled cluster, and clients that are served',
       seen: reasons.map(({ what }) => what).join('; '),
       since: view.recoveryFrom,
-      subject: reasons.flatMap(({ nodes }) => nodes.map((node) => view.name(node))),
+      subject: reasons.flatMap(({ nodes }) => nodes.map((node) => this.name(node))),
       ...(reasons[0] === undefined ? {} : { cause: reasons[0].what }),
     });
   }
@@ -249,11 +209,18 @@ class RecoveryMonitor implements ClusterMonitor {
   private highestTerm(): number {
     let highest = 0;
     for (let node = 0; node < this.view.nodeCount; node += 1) {
-      const state = asMember(this.view.state(node));
+      const state = this.stateOf(node);
       if (state !== undefined && isMember(state)) highest = Math.max(highest, state.durable.term);
     }
     return highest;
   }
+}
+
+/** Returns the time that a cluster with a leader needs to settle. */
+function settlingTimeOf(context: ClusterContext): Micros {
+  const { heartbeatTimeout, heartbeatInterval } = context.options;
+  const exchange = longestRoundTrip(context) + 4 * context.profile.disk.latency[1];
+  return 2 * heartbeatTimeout + 8 * heartbeatInterval + 10 * exchange;
 }
 
 /**
@@ -297,18 +264,10 @@ export class RecoveryTime {
    * raised that term.
    */
   record(now: Micros, settled: boolean, term: number, handedOver: boolean): void {
-    if (this.from >= 0 && (this.hasRelapsed(now) || (term > this.term && !handedOver))) this.from = -1;
+    if (now - this.seen > this.tolerance || (term > this.term && !handedOver)) this.from = -1;
     if (!settled) return;
     if (this.from < 0) this.from = now;
     this.seen = now;
     this.term = term;
-  }
-
-  /**
-   * Returns whether the members have differed, or lacked a leader, for longer than ordinary client operations
-   * can explain.
-   */
-  private hasRelapsed(now: Micros): boolean {
-    return now - this.seen > this.tolerance;
   }
 }

@@ -1,8 +1,7 @@
 import { SECOND } from '../../../sim/index.ts';
-import type { Fault, Micros, WorldProfile } from '../../../sim/index.ts';
+import type { Fault, Micros, ViolationDetail, WorldProfile } from '../../../sim/index.ts';
 import { duration } from '../../../sim/format/text/number-format.ts';
 import type { ClientOutcome } from '../../nodes/raft-cluster/client-state.ts';
-import { asMember } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { memberNodes } from '../../observers/facts/members.ts';
 import {
@@ -13,45 +12,23 @@ import {
   insufficientTimeouts,
 } from '../bounds.ts';
 import { isKeptFromLeader } from '../tracking/balancer-of.ts';
-import type {
-  ClusterFamily,
-  ClusterMonitor,
-  Configuration,
-  Reporter,
-  View,
-  ClusterContext,
-} from '../cluster.ts';
+import type { Configuration, Reporter, View, ClusterContext } from '../cluster.ts';
 import { hasRunningMajority } from '../availability/majority.ts';
 import { isActiveAs, votersIn } from '../tracking/log-reading.ts';
-import { ServedShare } from './served-share.ts';
+import { SLOW_CLOCK } from './unserved-operations.ts';
 import { UndisturbedPeriod } from '../availability/undisturbed.ts';
-import { declared } from '../declaration.ts';
+import { declared, eventually } from '../declaration.ts';
 import { OpenRequests, isReadOrWrite } from '../tracking/open-requests.ts';
 import type { ClientRequest, RequestListener } from '../tracking/open-requests.ts';
+import { Checker, familyOf } from '../checker.ts';
 
-/** The property that {@link serving} checks. */
 const SERVING = declared({ tier: 'guarantee', subject: 'cluster' }, [
-  {
-    id: 'serves',
-    sentence:
-      'While no fault is active, a cluster with a majority serves operations under any settings, provided that clients keep trying for longer than an election and one request to each member can take. It serves at least a quarter of the reads and of the writes. A cluster that has served clients can still elect a leader when the run is over.',
-    requirements: ['C4', 'S0.7', 'S3.3'],
-    kind: 'eventually',
-  },
+  eventually(
+    'serves',
+    'While no fault is active, a cluster with a majority serves operations under any settings, provided that clients keep trying for longer than an election and one request to each member can take. It serves at least a quarter of the reads and of the writes. A cluster that has served clients can still elect a leader when the run is over.',
+    ['C4', 'S0.7', 'S3.3'],
+  ),
 ]);
-
-/**
- * Returns the family with the property that clients are served at all. Unlike the other liveness properties,
- * it applies to any settings that a scenario states. Only randomly drawn timeouts are exempt if they are too
- * short, because swarm scenarios draw unworkable ones on purpose to test safety.
- */
-export function serving(context: ClusterContext): ClusterFamily {
-  return {
-    name: 'serving',
-    properties: SERVING,
-    monitor: (view, report) => new ServingMonitor(context, view, report),
-  };
-}
 
 /**
  * The minimum number of failed client operations for a violation, because fewer may be bad luck. A single
@@ -64,23 +41,24 @@ const MIN_FAILURES = 4;
  */
 const SAVES_PER_ELECTION = 40;
 
-/** The factor by which a slow clock can lengthen a client's timeouts. */
-const SLOW_CLOCK = 1.1;
+/** The number of reads or writes below which a low share of served ones may be due to chance. */
+const MIN_OPERATIONS = 40;
+
+/** The share of served operations below which a cluster is out of service for its clients. */
+const MIN_SHARE = 0.25;
 
 /**
- * Accumulates the time for which clients wait without being served by an undisturbed cluster, and checks it
- * at the end of the run.
+ * Checks serves at the end of the run. It is violated in three ways: clients have waited for the bound without being served
+ * by an undisturbed cluster with a majority; too few operations were served; or the majority is lost for good.
+ *
+ * Unlike the other liveness properties, it applies to any settings that a scenario states. Only randomly drawn timeouts are
+ * exempt if they are too short, because swarm scenarios draw unworkable ones on purpose to test safety.
  */
-class ServingMonitor implements ClusterMonitor, RequestListener {
-  readonly parts: readonly ClusterMonitor[];
-  private readonly view: View;
-  private readonly report: Reporter;
-  private readonly undisturbed: UndisturbedPeriod;
-  private readonly diagnosis: MajorityLossDiagnosis;
-  private readonly isChecked: boolean;
-  /** The waiting time without a served operation after which the property is violated. */
-  private readonly bound: Micros;
-  private readonly requests: OpenRequests;
+class ServingMonitor extends Checker implements RequestListener {
+  private readonly undisturbed = new UndisturbedPeriod(this.context, this.view);
+  private readonly requests: OpenRequests = this.use(OpenRequests.of(this.view, this));
+  private readonly isChecked = isServiceExpected(this.context);
+  private readonly bound = servedWithin(this.context, memberNodes(this.view).length);
   /**
    * The time for which clients have had pending operations since one was last served, or since the cluster
    * became able to serve.
@@ -91,17 +69,14 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
    * `clearSince` or `undisturbed.from`, because it applies their values to all the time since then.
    */
   private countedUntil: Micros = 0;
-  /** The number of operations that have failed since `restart` last reset `waited`, by reason. */
-  private readonly reasons = new Map<string, number>();
+  /** The reason of each operation that has failed since `restart` last reset `waited`. */
+  private reasons: string[] = [];
+  /** The outcomes of the operations that started and ended while the cluster was undisturbed: null, or why one has failed. */
+  private readonly outcomes = { writes: [] as (string | null)[], reads: [] as (string | null)[] };
   /** Whether the last reset of `waited` was for an operation served by an undisturbed cluster. */
   private served = false;
   /** Whether any client has ever been served. */
   private everServed = false;
-  /**
-   * The shares of served operations. Null with drawn timeouts, a drawn session limit or TCP health checks,
-   * under which a low share is expected.
-   */
-  private readonly share: ServedShare | null;
   /** The true time since which there has been neither a fault nor a missing majority, or Infinity. */
   private clearSince: Micros = Infinity;
   /** The total length of all such periods in the run. `restart` does not reset it. */
@@ -110,36 +85,13 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
   private failedSince = 0;
   /** The number of elections won in the run, which is used only for hints. */
   private leaders = 0;
-  private readonly context: ClusterContext;
+  /** The most voters of any configuration so far, and the latest configuration, whose members may lose their disks. */
+  private maxVoters = 0;
+  private latest: Configuration = { index: 0, members: [] };
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    this.context = context;
-    this.undisturbed = new UndisturbedPeriod(context, view);
-    this.requests = OpenRequests.of(view, this);
-    this.parts = [this.requests];
-    this.diagnosis = new MajorityLossDiagnosis(view);
-    const members = memberNodes(view).length;
-    const withoutLosses =
-      leaderReturnsWithin(context) +
-      SAVES_PER_ELECTION * context.profile.disk.latency[1] +
-      SLOW_CLOCK * (members + 1) * (context.clientAttemptTimeout ?? 0);
-    const arrives = 1 - context.profile.network.loss;
-    // An operation needs four messages, each of which may be lost: the request, the append, and their
-    // responses.
-    this.bound = Math.ceil(withoutLosses / (arrives * arrives * arrives * arrives));
-    const hopeless =
-      context.drawnTimeouts === true && !(areTimeoutsSufficient(context) && leaseAllowsForLoss(context));
-    this.isChecked = context.clientAttemptTimeout !== undefined && !hopeless;
-    // TCP checks can send all clients to followers, which the run's report points out.
-    this.share =
-      context.drawnTimeouts === true ||
-      context.drawnSessionLimit === true ||
-      context.balancer?.check === 'tcp'
-        ? null
-        : new ServedShare();
-    if (this.isChecked) report.wakeAt(0, () => this.sample());
+    super(context, view, report);
+    if (this.isChecked) this.waits.every(SECOND, () => this.sample(), 0);
   }
 
   /** The number of pending reads and writes. */
@@ -155,10 +107,13 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
     if (!isReadOrWrite(request)) return;
     this.accumulate();
     if (body === null) return;
-    this.share?.onOutcome(request, 'reason' in body ? body.reason : null, this.view.now, this.clearSince);
-    const reason = reasonOf(body);
-    if (reason !== null) {
-      this.reasons.set(reason, (this.reasons.get(reason) ?? 0) + 1);
+    const failure = 'reason' in body ? body.reason : null;
+    // An operation that its overloaded client has refused at once says nothing about the cluster.
+    if (request.at >= this.clearSince && !(failure === 'OVERLOADED' && request.at === this.view.now))
+      this.outcomes[request.op === 'get' ? 'reads' : 'writes'].push(failure);
+    // Session errors arise when a write is applied, so they come from a working cluster with too many clients.
+    if (failure !== null && failure !== 'SESSION_EXPIRED' && failure !== 'STALE_SEQUENCE') {
+      this.reasons.push(failure);
       if (this.view.now >= this.view.recoveryFrom) this.failedSince += 1;
       return;
     }
@@ -192,50 +147,48 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
    */
   private sample(): void {
     this.accumulate();
-    this.diagnosis.sample();
-    if (!this.canServe()) {
-      this.restart();
-      this.clearSince = Math.max(this.undisturbed.from, this.view.now);
-    }
-    this.report.wakeAt(this.view.now + SECOND, () => this.sample());
+    this.recordConfigurations();
+    if (this.canServe()) return;
+    this.restart();
+    this.clearSince = Math.max(this.undisturbed.from, this.view.now);
   }
 
   onEnd(): void {
-    if (this.checkLostForGood()) return;
-    if (!this.isChecked) return;
+    if (this.checkLostForGood() || !this.isChecked) return;
     this.accumulate();
-    const failures = [...this.reasons.values()].reduce((sum, times) => sum + times, this.pending);
+    const failures = this.reasons.length + this.pending;
     const failed = this.waited >= this.bound && failures >= MIN_FAILURES && this.canServe();
     if (this.served || failed) this.report.exercise('serves');
-    if (!failed) {
-      this.checkShare();
-      return;
-    }
-    const reasons = [...this.reasons].sort((a, b) => b[1] - a[1]).map(([why, times]) => `${times} × ${why}`);
-    if (this.pending > 0) reasons.push(`${this.pending} × no response yet`);
-    this.report.violate('serves', {
-      node: null,
-      message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.${this.obstacleHints()}`,
+    if (!failed) return this.checkShare();
+    const reasons = [
+      ...tally(this.reasons),
+      ...(this.pending > 0 ? [`${this.pending} × no response yet`] : []),
+    ];
+    this.violateWithHints({
+      message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.`,
       expected: `an operation served within ${this.bound} µs of waiting`,
       seen: `${failures} failed operations: ${reasons.join(', ')}`,
       since: this.view.now - this.waited,
-      ...this.timeoutHint(),
     });
   }
 
   private checkShare(): void {
-    const poor = this.share?.findPoorService() ?? null;
+    const { drawnTimeouts, drawnSessionLimit, balancer } = this.context;
+    // TCP checks can send all clients to followers, which the run's report points out.
+    if (drawnTimeouts === true || drawnSessionLimit === true || balancer?.check === 'tcp') return;
     // A short period is biased: operations that fail at once have ended, and served ones have not.
-    if (poor === null || this.clearFor < this.bound) return;
-    const { what, total, served, reasons } = poor;
-    if (!this.served) this.report.exercise('serves');
-    this.report.violate('serves', {
-      node: null,
-      message: `Only ${served} of ${total} ${what} were served while no fault was active and a majority ran.${this.obstacleHints()}`,
-      expected: 'at least one of four served',
-      seen: `not served: ${reasons.map(([why, times]) => `${times} × ${why}`).join(', ')}${what === 'writes' ? '; a write whose outcome is unknown may have taken effect' : ''}`,
-      ...this.timeoutHint(),
-    });
+    if (this.clearFor < this.bound) return;
+    for (const what of ['writes', 'reads'] as const) {
+      const total = this.outcomes[what].length;
+      const reasons = this.outcomes[what].filter((reason) => reason !== null);
+      if (total < MIN_OPERATIONS || total - reasons.length >= MIN_SHARE * total) continue;
+      if (!this.served) this.report.exercise('serves');
+      return this.violateWithHints({
+        message: `Only ${total - reasons.length} of ${total} ${what} were served while no fault was active and a majority ran.`,
+        expected: 'at least one of four served',
+        seen: `not served: ${tally(reasons).join(', ')}${what === 'writes' ? '; a write whose outcome is unknown may have taken effect' : ''}`,
+      });
+    }
   }
 
   /**
@@ -247,18 +200,32 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
     const { view } = this;
     const waits = this.failedSince + this.pending > 0;
     if (!this.everServed || !waits || view.now < view.recoveryFrom + this.bound) return false;
-    if (this.context.isLaterCluster === true || hasRunningMajority(view, () => true)) return false;
+    if (this.context.isLaterCluster === true || this.canServe()) return false;
+    this.recordConfigurations();
+    const lost = votersIn(this.latest.members, (voter) => !isActiveAs(this.stateOf(voter.id), voter));
     this.report.exercise('serves');
-    this.report.violate('serves', {
-      node: null,
+    this.violate('serves', null, {
       message:
         'The cluster can never serve again: the nodes that are left are not a majority of the voters in their configuration, so none of them can become leader.',
       expected: 'a majority of the voters, with their disks',
       seen: `${this.failedSince + this.pending} failed operations since everything was repaired`,
       since: view.recoveryFrom,
-      cause: this.diagnosis.cause(),
+      // After losing half of its largest number of voters, no cluster of that size could continue.
+      cause:
+        2 * lost >= this.maxVoters
+          ? 'Too many voters have lost their disks.'
+          : 'After membership changes, too many of the remaining voters have lost their disks.',
     });
     return true;
+  }
+
+  private recordConfigurations(): void {
+    for (let node = 0; node < this.view.nodeCount; node += 1) {
+      const configuration = this.stateOf(node)?.configuration;
+      if (configuration === undefined || configuration.members.length === 0) continue;
+      this.maxVoters = Math.max(this.maxVoters, votersIn(configuration.members));
+      if (configuration.index >= this.latest.index) this.latest = configuration;
+    }
   }
 
   /**
@@ -282,20 +249,18 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
     return this.requests.find(waits) !== undefined;
   }
 
-  private timeoutHint(): { readonly remedy?: string } {
-    const timeouts = insufficientTimeouts(this.context);
-    return timeouts.length === 0
-      ? {}
-      : { remedy: `For this network and these disks, raise ${timeouts.join(' and ')}.` };
-  }
-
-  private obstacleHints(): string {
-    return describeObstacles(this.context.profile, this.leaders, this.view.now);
+  private violateWithHints(detail: Omit<ViolationDetail, 'node'>): void {
+    const timeouts = insufficientTimeouts(this.context).join(' and ');
+    this.violate('serves', null, {
+      ...detail,
+      message: detail.message + describeObstacles(this.context.profile, this.leaders, this.view.now),
+      ...(timeouts !== '' && { remedy: `For this network and these disks, raise ${timeouts}.` }),
+    });
   }
 
   private restart(): void {
     this.waited = 0;
-    this.reasons.clear();
+    this.reasons = [];
     this.served = false;
   }
 
@@ -308,12 +273,24 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
   }
 }
 
-/** Returns the reason why an operation was not served, or null if it was. */
-function reasonOf(outcome: ClientOutcome): string | null {
-  if (!('reason' in outcome)) return null;
-  // Session errors arise when a write is applied, so they come from a working cluster with too many clients.
-  const isSessionError = outcome.reason === 'SESSION_EXPIRED' || outcome.reason === 'STALE_SEQUENCE';
-  return isSessionError ? null : outcome.reason;
+function isServiceExpected(context: ClusterContext): boolean {
+  if (context.clientAttemptTimeout === undefined) return false;
+  return context.drawnTimeouts !== true || (areTimeoutsSufficient(context) && leaseAllowsForLoss(context));
+}
+
+/** Returns the waiting time without a served operation after which the property is violated. */
+function servedWithin(context: ClusterContext, members: number): Micros {
+  const elections = leaderReturnsWithin(context) + SAVES_PER_ELECTION * context.profile.disk.latency[1];
+  const attempts = SLOW_CLOCK * (members + 1) * (context.clientAttemptTimeout ?? 0);
+  // An operation needs four messages, each of which may be lost: the request, the append, and their responses.
+  const arrives = 1 - context.profile.network.loss;
+  return Math.ceil((elections + attempts) / (arrives * arrives * arrives * arrives));
+}
+
+/** Formats each distinct reason with its count, the most frequent first. */
+function tally(reasons: readonly string[]): string[] {
+  const groups = [...Map.groupBy(reasons, (reason) => reason)].sort((a, b) => b[1].length - a[1].length);
+  return groups.map(([reason, { length }]) => `${length} × ${reason}`);
 }
 
 /**
@@ -341,40 +318,5 @@ export function describeObstacles({ disk, network }: WorldProfile, leaders: numb
   return found.map((sentence) => ` ${sentence}`).join('');
 }
 
-/**
- * Explains why a cluster has lost its majority for good. If at least half of its largest number of voters
- * have lost their disks, no cluster of that size could continue. Otherwise, membership changes have
- * contributed.
- */
-class MajorityLossDiagnosis {
-  private readonly view: View;
-  /** The largest number of voters in any member's configuration so far. */
-  private maxVoters = 0;
-  /**
-   * The latest configuration so far. It is remembered because the members that have it may lose their disks.
-   */
-  private latest: Configuration = { index: 0, members: [] };
-
-  constructor(view: View) {
-    this.view = view;
-  }
-
-  sample(): void {
-    for (let node = 0; node < this.view.nodeCount; node += 1) {
-      const { configuration } = asMember(this.view.state(node)) ?? {};
-      if (configuration === undefined || configuration.members.length === 0) continue;
-      this.maxVoters = Math.max(this.maxVoters, votersIn(configuration.members));
-      if (configuration.index >= this.latest.index) this.latest = configuration;
-    }
-  }
-
-  cause(): string {
-    this.sample();
-    const lost = this.latest.members.filter(
-      (member) => member.suffrage === 'voter' && !isActiveAs(asMember(this.view.state(member.id)), member),
-    );
-    return 2 * lost.length >= this.maxVoters
-      ? 'Too many voters have lost their disks.'
-      : 'After membership changes, too many of the remaining voters have lost their disks.';
-  }
-}
+/** The family with the property that clients are served at all. */
+export const serving = familyOf('serving', SERVING, ServingMonitor);

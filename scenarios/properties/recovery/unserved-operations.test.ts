@@ -32,7 +32,8 @@ class Books {
 
   constructor(more: Partial<typeof context> = {}) {
     const settings = { ...context, clientTimeout: CLIENT_TIMEOUT, clientAttemptTimeout: ATTEMPT, ...more };
-    this.debts = new UnservedOperations(settings, this.world, DUE);
+    this.debts = new UnservedOperations(settings, this.world, partial({}));
+    this.debts.due = DUE;
   }
 
   /** Gives the client an operation, and returns its id. */
@@ -56,7 +57,7 @@ class Books {
 
   /** Makes the network lose one of the client's messages. */
   lose(): this {
-    this.debts.onMessageLost(CLIENT);
+    this.debts.onLost(CLIENT, 0);
     return this;
   }
 
@@ -189,12 +190,13 @@ testCases(
     outcome: { status: 'failed', reason: 'TIMEOUT' },
     balancer: undefined,
   },
-  (s, { world, lines }) => {
-    const unserved = new UnservedOperations(s.context, world, 5);
+  (s, { world, report, lines }) => {
+    const unserved = new UnservedOperations(s.context, world, report);
+    unserved.due = 5;
     world.node(4).state = s.balancer;
     // The bench has no client, so its balancer is given the operation.
     unserved.requests.onRequest(4, 7, partial({ kind: 'operation', op: s.op }));
-    unserved.onMessageLost(s.lostAt);
+    unserved.onLost(1, s.lostAt);
     unserved.requests.onStop(s.stopped);
     world.now += s.took;
     unserved.requests.onRespond(4, s.answered, partial({ kind: 'outcome', ...s.outcome }));

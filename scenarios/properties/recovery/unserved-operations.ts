@@ -2,9 +2,9 @@ import type { Obstacle } from '../../../sim/checks/property/acceptance-result.ts
 import type { ClientOutcome } from '../../nodes/raft-cluster/client-state.ts';
 import { memberNodes } from '../../observers/facts/members.ts';
 import { isKeptFromLeader } from '../tracking/balancer-of.ts';
-import type { View, ClusterContext } from '../cluster.ts';
 import { OpenRequests, isReadOrWrite } from '../tracking/open-requests.ts';
 import type { ClientRequest, RequestListener } from '../tracking/open-requests.ts';
+import { Checker } from '../checker.ts';
 
 /** An operation that started after the recovery and was not served. */
 interface FailedOperation {
@@ -20,7 +20,7 @@ interface FailedOperation {
 const ROUNDS = 2;
 
 /** The factor by which a slow clock can lengthen a client's timeouts. */
-const SLOW_CLOCK = 1.1;
+export const SLOW_CLOCK = 1.1;
 
 /** An upper bound on a client's backoff between two attempts, in microseconds. */
 const PAUSE = 250_000;
@@ -41,24 +41,17 @@ const PAUSE = 250_000;
  * Third, a client that its load balancer keeps connected to a server marked down is exempt. The balancer's
  * settings cause that, and the run's report says what to change.
  */
-export class UnservedOperations implements RequestListener {
-  readonly requests: OpenRequests;
-  private readonly view: View;
+export class UnservedOperations extends Checker implements RequestListener {
+  readonly requests: OpenRequests = this.use(OpenRequests.of(this.view, this));
+  private readonly timeout = this.context.clientTimeout ?? 0;
+  private readonly attemptTimeout = this.context.clientAttemptTimeout ?? 0;
+  /** The number of attempts with which a client tries every member, plus one. */
+  private readonly round = memberNodes(this.view).length + 1;
   /**
    * The true time from which the cluster should have recovered, so that new operations must succeed. The
    * monitor in recovery.ts postpones it together with its own deadline.
    */
-  due: number;
-  /** The time, in microseconds, after which an operation without an outcome counts as never ending. */
-  private readonly maxDuration: number;
-  /** Whether the seed has drawn the session limit, as a swarm or as a feature. */
-  private readonly isLimitDrawn: boolean;
-  /** Whether the clients' timeout is long enough to try every member plus one. */
-  private readonly triesAllMembers: boolean;
-  /** The time within which a working cluster serves a client that has pending operations. */
-  private readonly maxWait: number;
-  /** The longest duration of one attempt, including its backoff. */
-  private readonly attempt: number;
+  due = Infinity;
   /**
    * By operation: the number of its client's messages that the network lost at random while it was pending.
    */
@@ -77,30 +70,15 @@ export class UnservedOperations implements RequestListener {
   /** The true time at which the last operation was started. */
   lastStartedAt = 0;
 
-  constructor(context: ClusterContext, view: View, due: number) {
-    this.view = view;
-    this.due = due;
-    this.requests = OpenRequests.of(view, this);
-    this.isLimitDrawn = context.drawnTimeouts === true || context.drawnSessionLimit === true;
-    // A client gives up after the first attempt that ends past its timeout, by a clock that may run slow.
-    this.maxDuration = SLOW_CLOCK * (context.clientTimeout ?? 0) + 4 * (context.clientAttemptTimeout ?? 0);
-    const round = (memberNodes(view).length + 1) * (context.clientAttemptTimeout ?? 0);
-    this.attempt = SLOW_CLOCK * (context.clientAttemptTimeout ?? 0) + PAUSE;
-    this.triesAllMembers = (context.clientTimeout ?? 0) >= round;
-    this.maxWait = ROUNDS * SLOW_CLOCK * round;
-  }
-
   onOpen({ client, at }: ClientRequest): void {
     this.lastStartedAt = at;
     if (!this.waiting.has(client)) this.waiting.set(client, at);
   }
 
-  /** Records that the network has lost a message to or from this node at random. */
-  onMessageLost(node: number): void {
-    if (!this.waiting.has(node)) return;
-    for (const { id, client } of this.requests.all) {
-      if (client === node) this.losses.set(id, (this.losses.get(id) ?? 0) + 1);
-    }
+  onLost(from: number, to: number): void {
+    if (!this.waiting.has(from) && !this.waiting.has(to)) return;
+    for (const { id, client } of this.requests.all)
+      if (client === from || client === to) this.losses.set(id, (this.losses.get(id) ?? 0) + 1);
   }
 
   /**
@@ -120,7 +98,8 @@ export class UnservedOperations implements RequestListener {
     // If clients outnumber the session limit, they evict each other's sessions. Seeds draw such
     // limits on purpose.
     const isSessionError = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
-    const served = !('reason' in outcome) || (isSessionError && this.isLimitDrawn);
+    const isLimitDrawn = this.context.drawnTimeouts === true || this.context.drawnSessionLimit === true;
+    const served = !('reason' in outcome) || (isSessionError && isLimitDrawn);
     const waiting = this.waiting.get(node) ?? this.view.now;
     const next = this.requests.find((each) => each.client === node && each.id !== id);
     if (next === undefined) this.waiting.delete(node);
@@ -132,11 +111,12 @@ export class UnservedOperations implements RequestListener {
       return;
     }
     // A client with a short timeout may have tried only members that are down.
-    if (reason === 'TIMEOUT' && (unlucky || !this.triesAllMembers)) return;
+    if (reason === 'TIMEOUT' && (unlucky || this.timeout < this.round * this.attemptTimeout)) return;
     if (isKeptFromLeader(this.view, node)) return;
-    if (reason === 'OVERLOADED' && this.view.now - Math.max(waiting, this.due) < this.maxWait) return;
+    const maxWait = ROUNDS * SLOW_CLOCK * (this.round * this.attemptTimeout);
+    if (reason === 'OVERLOADED' && this.view.now - Math.max(waiting, this.due) < maxWait) return;
     const why = isSessionError ? `${reason}: more clients write than \`maxSessions\` allows` : reason;
-    const what = `a fresh ${operation.op} of ${this.view.name(node)} ended ${outcome.status} (${why})`;
+    const what = `a fresh ${operation.op} of ${this.name(node)} ended ${outcome.status} (${why})`;
     this.failures.push({ node, write, what });
   }
 
@@ -148,7 +128,7 @@ export class UnservedOperations implements RequestListener {
     const losses = this.losses.get(id) ?? 0;
     if (losses === 0) return false;
     const took = this.view.now - Math.max(at, this.endedAt.get(node) ?? 0);
-    return took / this.attempt - losses < ROUNDS * (memberNodes(this.view).length + 1);
+    return took / (SLOW_CLOCK * this.attemptTimeout + PAUSE) - losses < ROUNDS * this.round;
   }
 
   /** Returns a description of each operation that counts against the recovery. */
@@ -156,9 +136,11 @@ export class UnservedOperations implements RequestListener {
     const problems = this.failures
       .filter(({ node, write }) => !(write ? this.wrote : this.read).has(node))
       .map(({ node, what }) => ({ nodes: [node], what }));
+    // A client gives up after the first attempt that ends past its timeout, by a clock that may run slow.
+    const maxDuration = SLOW_CLOCK * this.timeout + 4 * this.attemptTimeout;
     for (const { client: node, op, at } of this.requests.all) {
-      if (at + this.maxDuration <= this.view.now && !isKeptFromLeader(this.view, node))
-        problems.push({ nodes: [node], what: `${this.view.name(node)} never got a response to its ${op}` });
+      if (at + maxDuration <= this.view.now && !isKeptFromLeader(this.view, node))
+        problems.push({ nodes: [node], what: `${this.name(node)} never got a response to its ${op}` });
     }
     return problems;
   }
