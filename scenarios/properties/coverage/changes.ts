@@ -1,8 +1,7 @@
-import { isMembershipPayload } from '../../nodes/raft-cluster/membership-kinds.ts';
 import { asMember } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { sometimes } from './coverage.ts';
+import { sometimes } from '../declaration.ts';
+import { memberNodes } from '../../observers/facts/members.ts';
 
 const RACED = sometimes(
   'changes-raced',
@@ -17,58 +16,38 @@ const RIVALS = sometimes(
 
 /** Returns the family of coverage properties for concurrent membership changes. */
 export function changeCoverage(): ClusterFamily {
-  return {
-    name: 'changes-seen',
-    properties: [RACED, RIVALS],
-    monitor: (view, report) => new ChangeCoverage(view, report),
-  };
+  return { name: 'changes-seen', properties: [RACED, RIVALS], monitor: countRaces };
 }
 
 /** Counts membership changes that overlap with an uncommitted one. */
-class ChangeCoverage implements ClusterMonitor {
-  /**
-   * The kinds of message whose deliveries this monitor observes: the requests for membership changes that a
-   * controller forwards to the leader.
-   */
-  readonly deliversOf = ['operate-ask', 'join-ask'];
-  private readonly view: View;
-  private readonly report: Reporter;
-
-  constructor(view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-  }
-
-  onRequest(node: number, _id: number, body: ClusterTypes['Request']): void {
-    const { kind } = body;
-    if (kind === 'change' || kind === 'join') this.onChangeRequest(node);
-    else if (kind === 'operate' && body.wish.verb !== 'transfer-leadership') this.onChangeRequest(node);
-  }
-
-  onDeliver(_from: number, to: number, payload: Payload): void {
-    if (!isMembershipPayload(payload)) return;
-    const isTransfer = payload.kind === 'operate-ask' && payload.wish.verb === 'transfer-leadership';
-    if (!isTransfer) this.onChangeRequest(to);
-  }
-
-  onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind !== 'configuration' || note.committed) return;
-    if (asMember(this.view.state(node))?.role.kind !== 'leader') return;
-    for (let other = 0; other < this.view.nodeCount; other += 1) {
-      if (other !== node && this.view.isMember(other) && this.hasOpenChange(other)) {
-        this.report.exercise(RIVALS.id);
-        return;
-      }
-    }
-  }
-
-  private onChangeRequest(node: number): void {
-    if (this.hasOpenChange(node)) this.report.exercise(RACED.id);
-  }
-
-  /** Returns whether a node leads and has an uncommitted configuration. */
-  private hasOpenChange(node: number): boolean {
-    const state = asMember(this.view.state(node));
+function countRaces(view: View, report: Reporter): ClusterMonitor {
+  function hasOpenChange(node: number): boolean {
+    const state = asMember(view.state(node));
     return state?.role.kind === 'leader' && state.configuration.index > state.commit;
   }
+
+  function onInput(node: number, payload: Payload): void {
+    const isChange =
+      'wish' in payload
+        ? payload.wish.verb !== 'transfer-leadership'
+        : ['change', 'join', 'join-ask'].includes(payload.kind);
+    if (isChange && hasOpenChange(node)) report.exercise(RACED.id);
+  }
+
+  return {
+    // The requests that a controller forwards to the leader.
+    deliversOf: ['operate-ask', 'join-ask'],
+    onDeliver: (_from, to, payload) => onInput(to, payload),
+    onRequest: (node, _id, body) => onInput(node, body),
+    onNote(node, note) {
+      if (
+        note.kind !== 'configuration' ||
+        note.committed ||
+        asMember(view.state(node))?.role.kind !== 'leader'
+      )
+        return;
+      if (memberNodes(view).some((other) => other !== node && hasOpenChange(other)))
+        report.exercise(RIVALS.id);
+    },
+  };
 }

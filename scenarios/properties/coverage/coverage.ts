@@ -1,8 +1,9 @@
 import type { Fault } from '../../../sim/index.ts';
-import { isMembershipNote } from '../../nodes/raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
+import type { ClusterFamily, ClusterMonitor, Configuration, Payload, Reporter, View } from '../cluster.ts';
+import { sometimes } from '../declaration.ts';
 import type { DeclaredProperty } from '../declaration.ts';
+import { memberOf } from '../tracking/log-reading.ts';
 
 /**
  * The general situations that a campaign should reach. If one never occurs, the code that handles it is
@@ -49,8 +50,14 @@ export function coverage(): ClusterFamily {
   };
 }
 
-/** The number of recent terms whose candidates are remembered. */
-const MAX_TERMS = 256;
+/** By kind of note: the situation that it shows by itself. */
+const NOTED: ReadonlyMap<string, string> = new Map([
+  ['leadership-lost', 'leader-fell'],
+  ['truncated', 'log-truncated'],
+  ['compacted', 'log-compacted'],
+  ['snapshot-installed', 'snapshot-installed'],
+  ['removed', 'member-removed'],
+]);
 
 /**
  * Counts the general coverage properties. It observes only infrequent events: requests, responses, notes and
@@ -73,10 +80,8 @@ class CoverageMonitor implements ClusterMonitor {
   private readonly candidates = new Map<number, number>();
   /** By node: the index of the last configuration that it has logged with `committed: false`. */
   private readonly appendedIndex: number[] = [];
-  /** By node: the index of the last committed configuration that it has logged. */
-  private readonly committedIndex: number[] = [];
-  /** By node: the voters of the configuration at `committedIndex`. */
-  private readonly voters: (ReadonlySet<number> | undefined)[] = [];
+  /** By node: the last committed configuration that it has logged. */
+  private readonly committed: (Configuration | undefined)[] = [];
   private readonly hasStarted: boolean[] = [];
   /** By request id: the number of the simulator event in which a pending read arrived. */
   private readonly reads = new Map<number, number>();
@@ -89,57 +94,23 @@ class CoverageMonitor implements ClusterMonitor {
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
+    const situation = NOTED.get(note.kind);
+    if (situation !== undefined) this.report.exercise(situation);
     if (note.kind === 'operator-wish') this.onOperation(note);
-    if (isMembershipNote(note)) return;
-    switch (note.kind) {
-      case 'leadership-gained':
-        if (this.leader >= 0 && this.leader !== node) this.report.exercise('leader-changed');
-        this.leader = node;
-        this.lastLedTerm = note.term;
-        this.isLeader[node] = true;
-        return;
-      case 'leadership-lost':
-        this.isLeader[node] = false;
-        this.report.exercise('leader-fell');
-        return;
-      case 'pre-candidate':
-        if (this.candidates.get(note.term - 1) === node && this.lastLedTerm !== note.term - 1) {
-          this.report.exercise('candidacy-repeated');
-        }
-        return;
-      case 'candidate': {
-        const rival = this.candidates.get(note.term);
-        if (rival !== undefined && rival !== node) this.report.exercise('election-contested');
-        else this.candidates.set(note.term, node);
-        this.candidates.delete(note.term - MAX_TERMS);
-        return;
-      }
-      case 'truncated':
-        this.report.exercise('log-truncated');
-        if ((this.appendedIndex[node] ?? 0) >= note.from) this.report.exercise('configuration-rolled-back');
-        return;
-      case 'compacted':
-        this.report.exercise('log-compacted');
-        return;
-      case 'snapshot-installed':
-        this.report.exercise('snapshot-installed');
-        return;
-      case 'configuration':
-        this.onConfiguration(node, note);
-        return;
-      case 'removed':
-        this.report.exercise('member-removed');
-        return;
-      case 'leader-known':
-      case 'transfer-started':
-      case 'local-status':
-      case 'audit':
-      case 'leaderless':
-      case 'brief-leaders':
-      case 'leaderless-ended':
-      case 'cluster-event':
-        return;
-    }
+    else if (note.kind === 'configuration') this.onConfiguration(node, note);
+    else if (note.kind === 'leadership-lost') this.isLeader[node] = false;
+    else if (note.kind === 'leadership-gained') {
+      if (this.leader >= 0 && this.leader !== node) this.report.exercise('leader-changed');
+      this.leader = node;
+      this.lastLedTerm = note.term;
+      this.isLeader[node] = true;
+    } else if (note.kind === 'pre-candidate') {
+      if (this.candidates.get(note.term - 1) === node && this.lastLedTerm !== note.term - 1)
+        this.report.exercise('candidacy-repeated');
+    } else if (note.kind === 'candidate') {
+      if (this.candidates.getOrInsert(note.term, node) !== node) this.report.exercise('election-contested');
+    } else if (note.kind === 'truncated' && (this.appendedIndex[node] ?? 0) >= note.from)
+      this.report.exercise('configuration-rolled-back');
   }
 
   onStart(node: number): void {
@@ -149,7 +120,6 @@ class CoverageMonitor implements ClusterMonitor {
       this.report.exercise(blank ? 'restarted-blank' : 'restarted-with-disk');
     }
     this.hasStarted[node] = true;
-    this.isLeader[node] = false;
   }
 
   onStop(node: number): void {
@@ -161,10 +131,8 @@ class CoverageMonitor implements ClusterMonitor {
   }
 
   onFault(fault: Fault, ended: boolean): void {
-    if (!ended) return;
-    if (fault.kind === 'partition' || fault.kind === 'isolate' || fault.kind === 'cut') {
+    if (ended && ['partition', 'isolate', 'cut'].includes(fault.kind))
       this.report.exercise('partition-healed');
-    }
   }
 
   /** Follows a forwarded request at the leader instead of the follower. Its negated tag is unlike any request's id. */
@@ -189,8 +157,8 @@ class CoverageMonitor implements ClusterMonitor {
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
-    const arrivedIn = this.reads.size === 0 ? undefined : this.reads.get(id);
-    if (arrivedIn !== undefined) this.reads.delete(id);
+    const arrivedIn = this.reads.get(id);
+    this.reads.delete(id);
     if (body.kind === 'answer' && arrivedIn !== undefined) {
       this.report.exercise(arrivedIn === this.view.events ? 'read-by-lease' : 'read-by-index');
     } else if (body.kind === 'transferred') {
@@ -215,21 +183,13 @@ class CoverageMonitor implements ClusterMonitor {
       this.appendedIndex[node] = configuration.index;
       return;
     }
+    const before = this.committed[node];
+    this.committed[node] = configuration;
     // An installed snapshot can repeat a configuration that the node already knew.
     // The initial configuration, which has index 1, is no change.
-    if (configuration.index > Math.max(1, this.committedIndex[node] ?? 0))
-      this.report.exercise('configuration-changed');
-    this.committedIndex[node] = configuration.index;
-    const before = this.voters[node];
-    const now = new Set<number>();
-    for (const member of configuration.members) if (member.suffrage === 'voter') now.add(member.id);
-    this.voters[node] = now;
-    if (before === undefined) return;
-    for (const id of now) if (!before.has(id)) this.report.exercise('learner-promoted');
+    if (configuration.index > Math.max(1, before?.index ?? 0)) this.report.exercise('configuration-changed');
+    for (const { id, suffrage } of configuration.members)
+      if (before && suffrage === 'voter' && memberOf(before, id)?.suffrage !== 'voter')
+        this.report.exercise('learner-promoted');
   }
-}
-
-/** Defines a coverage property: a situation that a campaign should reach at least once. */
-export function sometimes(id: string, sentence: string, requirements: readonly string[]): DeclaredProperty {
-  return { id, sentence, requirements, kind: 'sometimes' };
 }

@@ -1,6 +1,5 @@
-import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
-import { sometimes } from './coverage.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import { sometimes } from '../declaration.ts';
 
 const CONTESTED = sometimes(
   'founding-contested',
@@ -32,52 +31,35 @@ export function discoveryCoverage(): ClusterFamily {
   return {
     name: 'gathering-seen',
     properties: [CONTESTED, RIVAL, REFUTED, EVICTED, WARNED, PREFERRED],
-    monitor: (_view, report) => new DiscoveryCoverage(report),
+    monitor: countRareEvents,
   };
 }
 
-type GossipNote = Extract<ClusterTypes['Note'], { readonly kind: 'gossip' }>;
-
-/**
- * Counts contested bootstraps, refuted suspicions, evictions and other rare events of the controller layer.
- */
-class DiscoveryCoverage implements ClusterMonitor {
-  readonly sendsOf = ['founding-prepare'];
-  private readonly report: Reporter;
+function countRareEvents(_view: View, report: Reporter): ClusterMonitor {
   /** The node that last proposed a bootstrap, or -1. */
-  private proposer = -1;
-  private isBootstrapped = false;
+  let proposer = -1;
+  let isBootstrapped = false;
   /** By observer and node: whether the observer lists the node as suspect or dead. */
-  private readonly suspected: boolean[][] = [];
-
-  constructor(report: Reporter) {
-    this.report = report;
-  }
-
-  onSend(from: number): void {
-    if (this.isBootstrapped || from === this.proposer) return;
-    if (this.proposer >= 0) this.report.exercise(CONTESTED.id);
-    this.proposer = from;
-  }
-
-  onNote(node: number, note: ClusterTypes['Note']): void {
-    const { kind } = note;
-    if (kind === 'gossip') this.onGossip(node, note.node, note.standing);
-    else if (kind === 'founding-chosen') this.isBootstrapped = true;
-    else if (kind === 'rival-cluster') this.report.exercise(RIVAL.id);
-    else if (kind === 'evicted') this.report.exercise(EVICTED.id);
-    else if (kind === 'preferred-handover') this.report.exercise(PREFERRED.id);
-    else if (kind === 'leaderless-ended' && note.episode.level !== 'none') this.report.exercise(WARNED.id);
-  }
-
-  /** Forgets the suspicions of a node that has stopped. */
-  onStop(node: number): void {
-    this.suspected[node] = [];
-  }
-
-  private onGossip(node: number, about: number, standing: GossipNote['standing']): void {
-    const held = (this.suspected[node] ??= []);
-    if (held[about] === true && standing === 'alive') this.report.exercise(REFUTED.id);
-    held[about] = standing === 'suspect' || standing === 'dead';
-  }
+  const suspected: boolean[][] = [];
+  return {
+    sendsOf: ['founding-prepare'],
+    onSend(from) {
+      if (!isBootstrapped && proposer >= 0 && from !== proposer) report.exercise(CONTESTED.id);
+      proposer = from;
+    },
+    onNote(node, note) {
+      const { kind } = note;
+      if (kind === 'founding-chosen') isBootstrapped = true;
+      else if (kind === 'rival-cluster') report.exercise(RIVAL.id);
+      else if (kind === 'evicted') report.exercise(EVICTED.id);
+      else if (kind === 'preferred-handover') report.exercise(PREFERRED.id);
+      else if (kind === 'leaderless-ended' && note.episode.level !== 'none') report.exercise(WARNED.id);
+      else if (kind === 'gossip') {
+        const held = (suspected[node] ??= []);
+        if (held[note.node] === true && note.standing === 'alive') report.exercise(REFUTED.id);
+        held[note.node] = note.standing === 'suspect' || note.standing === 'dead';
+      }
+    },
+    onStop: (node) => void (suspected[node] = []),
+  };
 }

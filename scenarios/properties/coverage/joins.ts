@@ -1,13 +1,8 @@
-import type { MembershipNote } from '../../../core/controller/index.ts';
-import { isMembershipPayload } from '../../nodes/raft-cluster/membership-kinds.ts';
-import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../joining/join-progress.ts';
 import type { JoinStep } from '../joining/join-progress.ts';
-import { sometimes } from './coverage.ts';
+import { sometimes } from '../declaration.ts';
 import { canExchange } from '../availability/conditions.ts';
-
-type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
 const STEP_DESCRIPTIONS: Readonly<Record<JoinStep, string>> = {
   network: 'the network check runs',
@@ -29,11 +24,7 @@ const INTERRUPTED = STEPS.map((step) =>
 
 /** Returns the family of coverage properties for faults that interrupt the steps of a join. */
 export function joinCoverage(): ClusterFamily {
-  return {
-    name: 'joins-seen',
-    properties: INTERRUPTED,
-    monitor: (view, report) => new JoinCoverage(view, report),
-  };
+  return { name: 'joins-seen', properties: INTERRUPTED, monitor: countInterruptions };
 }
 
 /** A join in progress. */
@@ -49,67 +40,49 @@ interface ActiveJoin {
 }
 
 /** Tracks the joins in progress, including those in the binding step, and counts their interruptions. */
-class JoinCoverage implements ClusterMonitor {
-  readonly sendsOf = ['join-check'];
-  private readonly view: View;
-  private readonly report: Reporter;
-  private open: ActiveJoin[] = [];
+function countInterruptions(view: View, report: Reporter): ClusterMonitor {
+  let open: ActiveJoin[] = [];
+  const joinOf = (leader: number, target: number): ActiveJoin | undefined =>
+    open.find((each) => each.leader === leader && each.target === target);
 
-  constructor(view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
+  /** Forgets a leader's join of `target`, or all of its joins. */
+  function drop(leader: number, target?: number): void {
+    open = open.filter((each) => each.leader !== leader || each.target !== (target ?? each.target));
   }
 
-  onSend(from: number, to: number, payload: Payload): void {
-    if (!isMembershipPayload(payload) || payload.kind !== 'join-check' || payload.layer !== 'network') return;
-    if (this.of(from, to) === undefined) {
-      this.open.push({ leader: from, target: to, step: 0, isIntact: canExchange(this.view, from, to) });
+  function interrupt(isAffected: (join: ActiveJoin) => boolean): void {
+    for (const join of open.filter((each) => each.isIntact && isAffected(each))) {
+      report.exercise(`join-interrupted-at-${STEPS[join.step]}`);
+      join.isIntact = false;
     }
   }
 
-  onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'join-audit') this.onAudit(node, note);
-    else if (this.open.length === 0) return;
-    else if (note.kind === 'join-ended' || note.kind === 'join-given-up') this.drop(node, note.node);
-    else if (note.kind === 'leadership-lost') this.drop(node, -1);
-  }
-
-  onStop(node: number): void {
-    if (this.open.length === 0) return;
-    for (const each of this.open) if (each.leader === node || each.target === node) this.interrupt(each);
-    this.drop(node, -1);
-  }
-
-  onConditions(): void {
-    if (this.open.length === 0) return;
-    for (const each of this.open) {
-      if (each.isIntact && !canExchange(this.view, each.leader, each.target)) this.interrupt(each);
-    }
-  }
-
-  private onAudit(node: number, { node: target, layer, outcome }: Audit): void {
-    const join = this.of(node, target);
-    if (join === undefined) return;
-    const next = STEPS.indexOf(layer) + 1;
-    if (outcome !== 'passed' || next === STEPS.length) this.drop(node, target);
-    else if (next > join.step) {
-      join.step = next;
-      join.isIntact = canExchange(this.view, node, target);
-    }
-  }
-
-  private interrupt(join: ActiveJoin): void {
-    const state = INTERRUPTED[join.step];
-    if (join.isIntact && state !== undefined) this.report.exercise(state.id);
-    join.isIntact = false;
-  }
-
-  private of(leader: number, target: number): ActiveJoin | undefined {
-    return this.open.find((each) => each.leader === leader && each.target === target);
-  }
-
-  /** Forgets a leader's join of `target`, or all of its joins if `target` is -1. */
-  private drop(leader: number, target: number): void {
-    this.open = this.open.filter((each) => each.leader !== leader || (target >= 0 && each.target !== target));
-  }
+  return {
+    sendsOf: ['join-check'],
+    onSend(leader, target, payload) {
+      if (
+        payload.kind === 'join-check' &&
+        payload.layer === 'network' &&
+        joinOf(leader, target) === undefined
+      )
+        open.push({ leader, target, step: 0, isIntact: canExchange(view, leader, target) });
+    },
+    onNote(node, note) {
+      if (note.kind === 'join-ended' || note.kind === 'join-given-up') drop(node, note.node);
+      else if (note.kind === 'leadership-lost') drop(node);
+      else if (note.kind === 'join-audit') {
+        const [join, next] = [joinOf(node, note.node), STEPS.indexOf(note.layer) + 1];
+        if (note.outcome !== 'passed' || next === STEPS.length) drop(node, note.node);
+        else if (join !== undefined && next > join.step) {
+          join.step = next;
+          join.isIntact = canExchange(view, node, note.node);
+        }
+      }
+    },
+    onStop(node) {
+      interrupt(({ leader, target }) => leader === node || target === node);
+      drop(node);
+    },
+    onConditions: () => interrupt(({ leader, target }) => !canExchange(view, leader, target)),
+  };
 }

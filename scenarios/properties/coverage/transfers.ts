@@ -1,25 +1,16 @@
 import type { Micros } from '../../../sim/index.ts';
-import { asMember } from '../../nodes/raft-cluster/types.ts';
 import { transferWithin } from '../bounds.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { sometimes } from './coverage.ts';
+import { sometimes } from '../declaration.ts';
 import { canExchange } from '../availability/conditions.ts';
+import { Checker, familyOf } from '../checker.ts';
+import { transferOf } from '../transfers/transfer-deadline.ts';
 
 const INTERRUPTED = sometimes(
   'transfer-interrupted',
   'The leader or the target crashes, or they lose contact, during a leadership transfer.',
   ['S0.7'],
 );
-
-/** Returns the family with the coverage property for faults that interrupt a leadership transfer. */
-export function transferCoverage(context: ClusterContext): ClusterFamily {
-  return {
-    name: 'transfers-seen',
-    properties: [INTERRUPTED],
-    monitor: (view, report) => new TransferCoverage(transferWithin(context.options), view, report),
-  };
-}
 
 /** A leadership transfer in progress. */
 interface ActiveTransfer {
@@ -33,24 +24,15 @@ interface ActiveTransfer {
 /**
  * Tracks the transfers in progress, of which there is rarely more than one, and counts their interruptions.
  */
-class TransferCoverage implements ClusterMonitor {
-  private readonly timeout: Micros;
-  private readonly view: View;
-  private readonly report: Reporter;
+class TransferCoverage extends Checker {
   private open: ActiveTransfer[] = [];
-
-  constructor(timeout: Micros, view: View, report: Reporter) {
-    this.timeout = timeout;
-    this.view = view;
-    this.report = report;
-  }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind === 'transfer-started') {
       this.open = this.open.filter(({ leader }) => leader !== node);
       // A target that is unreachable from the start does not count.
       if (!canExchange(this.view, node, note.target)) return;
-      const until = this.view.now + this.timeout;
+      const until = this.view.now + transferWithin(this.context.options);
       this.open.push({ leader: node, target: note.target, term: note.term, until });
     } else if (note.kind === 'leadership-gained' && this.open.length > 0) {
       this.open = this.open.filter(({ term }) => term >= note.term);
@@ -58,12 +40,10 @@ class TransferCoverage implements ClusterMonitor {
   }
 
   onStop(node: number): void {
-    if (this.open.length === 0) return;
     this.end((each) => each.leader === node || each.target === node);
   }
 
   onConditions(): void {
-    if (this.open.length === 0) return;
     this.end((each) => !canExchange(this.view, each.leader, each.target));
   }
 
@@ -81,10 +61,13 @@ class TransferCoverage implements ClusterMonitor {
    * in progress until its timeout.
    */
   private isInProgress({ leader, target, term, until }: ActiveTransfer): boolean {
-    const state = asMember(this.view.state(leader));
+    const state = this.stateOf(leader);
     if (state === undefined) return this.view.now <= until;
-    const { role, durable } = state;
-    const transfer = role.kind === 'leader' || role.kind === 'follower' ? role.transfer : null;
-    return transfer?.target === target && (role.kind === 'follower' || durable.term === term);
+    return (
+      transferOf(state)?.target === target && (state.role.kind === 'follower' || state.durable.term === term)
+    );
   }
 }
+
+/** The family with the coverage property for faults that interrupt a leadership transfer. */
+export const transferCoverage = familyOf('transfers-seen', [INTERRUPTED], TransferCoverage);

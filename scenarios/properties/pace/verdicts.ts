@@ -1,9 +1,9 @@
 import { counterOf } from '../../../sim/checks/property/property.ts';
 import type { Counter } from '../../../sim/checks/property/property.ts';
-import type { Reporter, View } from '../cluster.ts';
 import { PACE_PROPERTIES } from './properties.ts';
 import type { PaceProperty } from './properties.ts';
 import type { Step } from '../tracking/steps/step.ts';
+import { Checker } from '../checker.ts';
 
 const EXPECTED: Readonly<Record<PaceProperty, string>> = {
   'writes-are-prompt': 'a write that waits only for the network and the disks',
@@ -19,34 +19,21 @@ const EXPECTED: Readonly<Record<PaceProperty, string>> = {
 };
 
 /** Reports the checks of single steps. A step is checked at its member's next input, so a violation names its time. */
-export class Verdicts {
-  readonly view: View;
-  readonly report: Reporter;
+export class Verdicts extends Checker {
   /** The number of checks of each property. */
-  readonly checks: Readonly<Record<PaceProperty, Counter>>;
-
-  constructor(view: View, report: Reporter) {
-    this.view = view;
-    this.report = report;
-    const counters = PACE_PROPERTIES.map(({ id }) => [id, counterOf(report, id)]);
-    this.checks = Object.fromEntries(counters) as Record<PaceProperty, Counter>;
-  }
+  readonly checks = Object.fromEntries(
+    PACE_PROPERTIES.map(({ id }) => [id, counterOf(this.report, id)]),
+  ) as Readonly<Record<PaceProperty, Counter>>;
 
   /** Reports a violation. `what` follows the member's name, and `peer` is the other member involved, if any. */
   fail(property: PaceProperty, { node, cause, from, event }: Step, what: string, peer = from): void {
-    const sender = from < 0 ? '' : ` from ${this.view.name(from)}`;
-    this.report.violate(property, {
-      node,
-      message: `${this.view.name(node)} ${what}.`,
+    const sender = from < 0 ? '' : ` from ${this.name(from)}`;
+    this.violate(property, node, {
+      message: `${this.name(node)} ${what}.`,
       expected: EXPECTED[property],
       seen: `its step for the input '${cause}'${sender}`,
       others: peer < 0 ? [] : [peer],
       evidence: [event],
     });
-  }
-
-  /** Returns a node's name. */
-  name(node: number): string {
-    return this.view.name(node);
   }
 }

@@ -148,9 +148,11 @@ interface Rules {
   readonly controller: readonly Rule<ControllerStep>[];
 }
 
-/** A rule with the counter of its checks. */
+/** A rule with the counter of its checks. Its functions are copied, because rules have many hidden classes in V8. */
 interface CountedRule {
   readonly rule: Rule<ControllerStep>;
+  readonly when: Rule<ControllerStep>['when'];
+  readonly check: Rule<ControllerStep>['check'];
   readonly exercised: Counter;
 }
 
@@ -189,9 +191,8 @@ export class StepMonitor implements ClusterMonitor {
     this.rules = rules;
     this.view = view;
     this.report = report;
-    for (let node = 0; node < view.nodeCount; node += 1) {
+    for (let node = 0; node < view.nodeCount; node += 1)
       this.steps.push(view.isMember(node) ? new CurrentStep(node, view) : undefined);
-    }
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
@@ -293,26 +294,30 @@ export class StepMonitor implements ClusterMonitor {
   private rulesFor(step: RaftStep): ApplicableRules {
     const { cause } = step;
     const traits = traitsOf(step);
-    let variants = this.byCause.get(cause);
-    if (variants === undefined) this.byCause.set(cause, (variants = []));
-    return (variants[traits] ??= this.select(cause, traits));
+    return (this.byCause.getOrInsertComputed(cause, () => [])[traits] ??= this.select(cause, traits));
   }
 
   private select(cause: Cause, traits: number): ApplicableRules {
     const chosen = (rules: readonly Rule<ControllerStep>[]): CountedRule[] =>
       rules
         .filter(
-          ({ on, only }) => (on?.includes(cause) ?? true) && (only === null || (traits & TRAITS[only]) !== 0),
+          ({ on, only }) =>
+            (on?.includes(cause) ?? true) && (only === undefined || (traits & TRAITS[only]) !== 0),
         )
-        .map((rule) => ({ rule, exercised: counterOf(this.report, rule.info.id) }));
+        .map((rule) => ({
+          rule,
+          when: rule.when,
+          check: rule.check,
+          exercised: counterOf(this.report, rule.id),
+        }));
     return { raft: chosen(this.rules.raft), controller: chosen(this.rules.controller) };
   }
 
   private check(rules: readonly CountedRule[], step: CurrentStep): void {
-    for (const { rule, exercised } of rules) {
-      if (rule.when?.(step) === false) continue;
+    for (const { rule, when, check, exercised } of rules) {
+      if (when?.(step) === false) continue;
       exercised.add();
-      const problem = rule.check(step);
+      const problem = check(step);
       if (problem === null) continue;
       const protects = rule.protects?.(step);
       this.report.violate(rule.info.id, {

@@ -30,9 +30,8 @@ export const STEP_RULES = {
 
 /** Returns a rule, and for its opportunity a second one that only counts. */
 function withOpportunity<S extends RaftStep>(rule: Rule<S>): readonly Rule<S>[] {
-  return rule.opportunity === null
-    ? [rule]
-    : [rule, { ...rule, ...rule.opportunity, only: null, check: () => null }];
+  const { opportunity, only: _, ...anyStep } = rule;
+  return opportunity === undefined ? [rule] : [rule, { ...anyStep, ...opportunity, check: () => null }];
 }
 
 /**
@@ -45,17 +44,10 @@ export function stepRules(context: Pick<ClusterContext, 'controller'>): ClusterF
   return {
     name: 'steps',
     properties: [...raft, ...controller].map(({ info }) => info),
-    monitor: (view, report, selected) => {
-      const isSelected = ({ info }: { readonly info: { readonly id: string } }): boolean =>
-        selected.has(info.id);
-      return new StepMonitor(
-        {
-          raft: raft.filter(isSelected).flatMap(withOpportunity),
-          controller: controller.filter(isSelected).flatMap(withOpportunity),
-        },
-        view,
-        report,
-      );
+    monitor(view, report, selected) {
+      const chosen = <S extends RaftStep>(rules: readonly Rule<S>[]): Rule<S>[] =>
+        rules.filter(({ id }) => selected.has(id)).flatMap(withOpportunity);
+      return new StepMonitor({ raft: chosen(raft), controller: chosen(controller) }, view, report);
     },
   };
 }

@@ -2,6 +2,7 @@ import type { ControllerMessage, ControllerNote, ControllerState } from '../../.
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../cluster.ts';
+import { always } from '../declaration.ts';
 import type { Declaration, Subject } from '../declaration.ts';
 
 /** The bit of each timer of a controller in {@link RaftStep.set}. A plain member has the first four. */
@@ -144,16 +145,9 @@ interface RuleDefinition<C extends Cause, S> {
   readonly expected: string;
 }
 
-/** A step rule with its defaults filled in, ready to be checked. */
-export interface Rule<S> {
+/** A step rule, ready to be checked. Its type omits the causes; the monitor gives it only matching steps. */
+export interface Rule<S> extends RuleDefinition<Cause, S> {
   readonly info: PropertyInfo & Declaration;
-  readonly on: readonly Cause[] | null;
-  readonly only: keyof typeof TRAITS | null;
-  readonly when: ((step: S) => boolean) | null;
-  readonly opportunity: Opportunity | null;
-  readonly check: (step: S) => string | null;
-  readonly protects: ((step: S) => string | undefined) | null;
-  readonly expected: string;
 }
 
 /** Creates a rule about Raft, which applies to both plain members and controllers. */
@@ -170,34 +164,10 @@ export function controllerRule<C extends Cause = Cause>(
   return ruleOf(definition) as Rule<ControllerStep>;
 }
 
-/**
- * Fills in a rule's defaults. The result's type omits the causes; the monitor guarantees that the rule gets
- * only matching steps.
- */
 function ruleOf(definition: RuleDefinition<Cause, never>): Rule<never> {
-  const {
-    id,
-    subject,
-    sentence,
-    requirements = ['C4', 'S0.7'],
-    on = null,
-    only = null,
-    when = null,
-    opportunity = null,
-    protects = null,
-    check,
-    expected,
-  } = definition;
-  const info = {
-    id,
-    tier: 'lemma',
-    subject,
-    sentence,
-    requirements,
-    kind: 'always',
-    ...preconditionOf(definition),
-  } as const;
-  return { info, on, only, when, opportunity, check, protects, expected };
+  const { id, subject, sentence, requirements } = definition;
+  const described = { ...always(id, sentence, requirements), ...preconditionOf(definition) };
+  return { ...definition, info: { ...described, tier: 'lemma', subject } };
 }
 
 const TRAIT_DESCRIPTIONS: Readonly<Record<keyof typeof TRAITS, string>> = {
@@ -231,11 +201,9 @@ export function sentTo<K extends Payload['kind']>(
   node: number,
   kind: K,
 ): OfKind<K> | undefined {
-  for (let i = 0; i < sent.length; i += 1) {
-    const each = sent[i];
-    if (each?.to === node && each.message.kind === kind) return each.message as OfKind<K>;
-  }
-  return undefined;
+  return sent.find(({ to, message }) => to === node && message.kind === kind)?.message as
+    | OfKind<K>
+    | undefined;
 }
 
 /** Returns whether the step has changed the member's role or term. */
@@ -257,12 +225,9 @@ export const RAFT_MESSAGES = [
  * Returns whether a message is addressed to the member's current incarnation, and the member does not know of
  * its removal.
  */
-export function isAddressed({
-  before,
-  message,
-}: {
+export function isAddressed(step: {
   readonly before: MemberState;
   readonly message: { readonly to: number };
 }): boolean {
-  return message.to === before.durable.incarnation && !before.durable.removed;
+  return step.message.to === step.before.durable.incarnation && !step.before.durable.removed;
 }

@@ -1,8 +1,6 @@
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { ClusterContext } from '../../cluster.ts';
-import type { Connectivity } from '../../availability/connectivity.ts';
-import type { Verdicts } from '../verdicts.ts';
+import { Checker } from '../../checker.ts';
 
 /** A piece of a member's work that has made no progress for some time. */
 export interface Work {
@@ -23,20 +21,12 @@ export interface Work {
 const TOLERANCE = 4;
 
 /** Decides whether work is overdue. Its time counts only while its members are undisturbed and not saving. */
-export class Deadlines {
-  private readonly verdicts: Verdicts;
-  private readonly connectivity: Connectivity;
+export class Deadlines extends Checker {
   /** The factor by which a timer may be late on a clock that still counts as accurate. */
-  private readonly slowestClock: number;
+  private readonly slowestClock = 1 / (1 - this.context.options.clockDriftPpm / 1e6);
   /** The true time at which each piece of work was first seen in its present state, at this sample and the last. */
   private seen = new Map<string, Micros>();
   private seenBefore = new Map<string, Micros>();
-
-  constructor(context: ClusterContext, verdicts: Verdicts, connectivity: Connectivity) {
-    this.verdicts = verdicts;
-    this.connectivity = connectivity;
-    this.slowestClock = 1 / (1 - context.options.clockDriftPpm / 1e6);
-  }
 
   /** Begins a sample. Work that it does not see again is forgotten. */
   beginSample(): void {
@@ -47,19 +37,14 @@ export class Deadlines {
 
   /** Returns the true time since which every sample has seen the work in the state that `key` describes. */
   unchangedSince(key: string): Micros {
-    const since = this.seenBefore.get(key) ?? this.verdicts.view.now;
+    const since = this.seenBefore.get(key) ?? this.view.now;
     this.seen.set(key, since);
     return since;
   }
 
-  /** Returns whether more than `within` has passed since a time. If not, there is no need to describe the work. */
-  hasPassed(since: Micros, within: Micros): boolean {
-    return this.verdicts.view.now - since > within;
-  }
-
   /** Reports a violation if the work has had its time. */
   check({ node, peers, what, since, within, tolerance = TOLERANCE }: Work): void {
-    const { view, report } = this.verdicts;
+    const { view } = this;
     const needed = Math.ceil(tolerance * within * this.slowestClock) + 2;
     // The latest start of a period that has the needed time besides the saves that took place in it.
     let from = view.now - needed;
@@ -73,9 +58,8 @@ export class Deadlines {
       saving = total;
     }
     if (from < since || ![node, ...peers].every((each) => this.isCalm(node, each, from))) return;
-    report.violate('work-gets-done', {
-      node,
-      message: `${view.name(node)} has not ${what}, although nothing has kept it from that.`,
+    this.violate('work-gets-done', node, {
+      message: `${this.name(node)} has not ${what}, although nothing has kept it from that.`,
       expected: `progress within ${durationOfMicros(view.now - from)}`,
       seen: `none for ${durationOfMicros(view.now - since)}`,
       others: peers,

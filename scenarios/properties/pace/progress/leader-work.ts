@@ -138,8 +138,7 @@ export class LeaderWork {
   ): void {
     const node = leader.fixed.self;
     const since = this.deadlines.unchangedSince(`${node} ${leader.durable.term} ${what} ${progress}`);
-    if (this.deadlines.hasPassed(since, within))
-      this.deadlines.check({ node, peers, what, since, within, tolerance });
+    this.deadlines.check({ node, peers, what, since, within, tolerance });
   }
 }
 

@@ -85,17 +85,12 @@ export class OwnWork {
         ['join-ask', joining.forwarding, join.retryInterval],
         ['operate-ask', operating.forwarding, operate.retryInterval],
       ] as const) {
-        if (
-          !pending.some(
-            (each) =>
-              each.succeededAt < 0 &&
-              each.sentTerm <= raft.durable.term &&
-              [0, cluster].includes(each.cluster),
-          )
-        )
-          continue;
+        const isDue = pending.some(
+          (each) =>
+            each.succeededAt < 0 && each.sentTerm <= raft.durable.term && [0, cluster].includes(each.cluster),
+        );
         const since = Math.max(activity.changedAt, activity.sentAt(kind));
-        this.expect('sent a pending request to the leader again', since, interval);
+        if (isDue) this.expect('sent a pending request to the leader again', since, interval);
       }
     }
     const { term, operations } = operating.serving;
@@ -121,7 +116,6 @@ export class OwnWork {
   }
 
   private expect(what: string, since: Micros, within: Micros, tolerance?: number): void {
-    if (this.deadlines.hasPassed(since, within))
-      this.deadlines.check({ node: this.node, peers: [], what, since, within, tolerance });
+    this.deadlines.check({ node: this.node, peers: [], what, since, within, tolerance });
   }
 }

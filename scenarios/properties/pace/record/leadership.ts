@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { MemberState } from '../../cluster.ts';
-import { lastIndexOf, majorityOf } from '../../tracking/log-reading.ts';
+import { holdsForMajority, lastIndexOf } from '../../tracking/log-reading.ts';
 import { PeerStream } from './peer-stream.ts';
 import type { Step } from '../../tracking/steps/step.ts';
 
@@ -34,15 +34,10 @@ export class Leadership {
 
   /** Returns whether a field has reached `least` for a majority of the voters. The leader counts itself. */
   majorityHas(state: MemberState, field: 'acknowledged' | 'round' | 'contactAt', least: number): boolean {
-    const { members } = state.configuration;
-    let count = 0;
-    for (const { id, suffrage } of members)
-      if (
-        suffrage === 'voter' &&
-        (id === state.fixed.self || (this.streams[id]?.[field] ?? -Infinity) >= least)
-      )
-        count += 1;
-    return count >= majorityOf(members);
+    return holdsForMajority(
+      state.configuration.members,
+      ({ id }) => id === state.fixed.self || (this.streams[id]?.[field] ?? -Infinity) >= least,
+    );
   }
 
   /** Returns whether the responses so far entitle the leader to this share of a lease, even with the worst drift of the clocks. */

@@ -1,12 +1,12 @@
 // Properties: elections-are-prompt and transfers-are-prompt.
 import type { Transfer } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { MemberState } from '../../cluster.ts';
-import { isVoterIn, lastIndexOf, majorityOf, termOf } from '../../tracking/log-reading.ts';
+import { endOf, isUpToDate, isVoterIn, lastIndexOf, majorityOf } from '../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
 import { isAddressee, isCampaigning, isFromLeader, sentIn } from '../../tracking/steps/step.ts';
 import type { MessageOf, Step } from '../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
+import { transferOf } from '../../transfers/transfer-deadline.ts';
 
 /** Checks one member's part in elections and leadership transfers, as a voter, a candidate and a leader. */
 export class Elections {
@@ -118,19 +118,15 @@ export class Elections {
     }
     const { transfer } = after.role;
     if (transfer === null) return;
-    if (!isTransferring(before)) this.checkTransfer(step, transfer, leadership);
+    if (transferOf(before) === null && isNeedless(step, transfer, leadership)) {
+      const what = 'hands over, although neither an operator nor a preference requires it';
+      this.verdicts.fail('transfers-are-prompt', step, what, transfer.target);
+    }
     const stored = leadership.streams[transfer.target]?.acknowledged ?? 0;
     if (sentIn(step, 'timeout-now', -1) !== undefined) {
       leadership.hasHandedOver = true;
     } else if (!leadership.hasHandedOver && stored >= lastIndexOf(after.durable.log)) {
       const what = 'does not hand over, although its target has the whole log';
-      this.verdicts.fail('transfers-are-prompt', step, what, transfer.target);
-    }
-  }
-
-  private checkTransfer(step: Step, transfer: Transfer, leadership: Leadership): void {
-    if (isNeedless(step, transfer, leadership)) {
-      const what = 'hands over, although neither an operator nor a preference requires it';
       this.verdicts.fail('transfers-are-prompt', step, what, transfer.target);
     }
   }
@@ -147,16 +143,9 @@ function isNeedless({ now, is, notes }: Step, { target }: Transfer, { electedAt 
   return !hasReason || now - electedAt < is.fixed.settings.preference.preferredLeaderDelay;
 }
 
-function isTransferring({ role }: MemberState): boolean {
-  return role.kind === 'leader' && role.transfer !== null;
-}
-
 /** Returns whether a voter's term, vote and log allow it to grant a request (Raft paper, 5.2 and 5.4.1). */
 function isEligible({ before: { durable }, from }: Step, request: MessageOf<'vote'>): boolean {
-  const last = lastIndexOf(durable.log);
-  const lastTerm = termOf(durable.log, last);
-  if (request.lastTerm < lastTerm || (request.lastTerm === lastTerm && request.lastIndex < last))
-    return false;
+  if (!isUpToDate(request, endOf(durable.log))) return false;
   if (request.term > durable.term) return true;
   return !request.preVote && request.term === durable.term && (durable.vote < 0 || durable.vote === from);
 }

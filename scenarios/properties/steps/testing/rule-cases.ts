@@ -66,7 +66,7 @@ export function testRule(
   const outcomeOf = (step: ControllerStep): string => {
     const rule = [...STEP_RULES.raft, ...STEP_RULES.controller].find(({ info }) => info.id === id);
     if (rule === undefined) throw new Error(`There is no rule ${id}.`);
-    const hasTrait = rule.only === null || (traitsOf(step) & TRAITS[rule.only]) !== 0;
+    const hasTrait = rule.only === undefined || (traitsOf(step) & TRAITS[rule.only]) !== 0;
     return hasTrait && rule.when?.(step) !== false ? (rule.check(step) ?? HOLDS) : SKIPPED;
   };
   it(`${id} judges ${situation}`, () => {
