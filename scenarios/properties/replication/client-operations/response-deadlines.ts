@@ -2,7 +2,7 @@ import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { LogIndex } from '../../../../core/raft/index.ts';
 import { entryWithin, leaderReturnsWithin } from '../../bounds.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { MemberState } from '../../cluster.ts';
+import type { ClusterContext, MemberState } from '../../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../../tracking/log-reading.ts';
 import type { Wait } from '../../time/waits.ts';
 import { Checker } from '../../checker.ts';
@@ -33,6 +33,8 @@ const SLACK = 10;
  */
 export class ResponseDeadlines extends Checker {
   private readonly isChecked = this.checksLiveness('answered');
+  private readonly clientBound = boundOf(this.context, 'client');
+  private readonly operatorBound = boundOf(this.context, 'operator');
   /** The true time of the last change of a link, a clock or a node, which restarts every deadline. */
   private changedAt: Micros = 0;
 
@@ -50,25 +52,16 @@ export class ResponseDeadlines extends Checker {
     this.changedAt = this.view.now;
   }
 
-  private boundOf(kind: string): Micros {
-    const { controller, options } = this.context;
-    let timeout = controller?.forwarding === true ? 2 * FORWARD_TIMEOUT : 0;
-    if (controller !== undefined && ['join', 'operate', 'init'].includes(kind))
-      timeout = Math.max(controller.join.timeout, controller.operate.timeout);
-    const forRaft =
-      leaderReturnsWithin(this.context) + options.leaderLeaseTimeout + 2 * options.electionTimeout;
-    return forRaft + Math.ceil(timeout * (1 + MAX_DRIFT));
-  }
-
   private *expectResponse(node: number, request: number, kind: string): Wait {
     const { view } = this;
-    const bound = this.boundOf(kind);
-    const enough = Math.floor(bound / (SLACK * entryWithin(this.context)));
+    const bound =
+      kind === 'join' || kind === 'operate' || kind === 'init' ? this.operatorBound : this.clientBound;
     let [since, before] = [view.now, this.stateOf(node)];
     const ahead = before === undefined ? 0 : lastIndexOf(before.durable.log);
     for (;;) {
       yield* this.waits.whileUp(node, since + bound);
       const state = this.stateOf(node);
+      const enough = Math.floor(bound / (SLACK * entryWithin(this.context)));
       if (this.changedAt > since) since = this.changedAt;
       else if (hasQueueMoved(ahead, enough, before, state) || !this.hasClearConditions(node))
         [since, before] = [view.now, state];
@@ -100,6 +93,15 @@ export class ResponseDeadlines extends Checker {
       others.every((other) => isClear(node, other) && isClear(other, node) && !view.isPaused(other))
     );
   }
+}
+
+function boundOf(context: ClusterContext, requester: 'client' | 'operator'): Micros {
+  const { controller, options } = context;
+  let timeout = controller?.forwarding === true ? 2 * FORWARD_TIMEOUT : 0;
+  if (controller && requester === 'operator')
+    timeout = Math.max(controller.join.timeout, controller.operate.timeout);
+  const forRaft = leaderReturnsWithin(context) + options.leaderLeaseTimeout + 2 * options.electionTimeout;
+  return forRaft + Math.ceil(timeout * (1 + MAX_DRIFT));
 }
 
 /** Returns whether a member has got through the entries up to the index `ahead`, which precede a request, or through `enough` of them. */

@@ -128,12 +128,17 @@ function replaced<T>(list: readonly T[], index: number, value: T): readonly T[] 
 }
 
 /** Returns whether two state machines are equal, apart from the audit records before the latest. */
-export function sameMachine(
-  { store, status, bound, audited, audit }: StateMachine,
-  seen: StateMachine,
-): boolean {
-  return agrees({ store, status, bound, audited }, seen) && agrees(audit.at(-1), seen.audit.at(-1));
+export function sameMachine(expected: StateMachine, seen: StateMachine): boolean {
+  if (expected.audited !== seen.audited || !agrees(expected.audit.at(-1), seen.audit.at(-1))) return false;
+  return (
+    agrees(expected.store, seen.store) &&
+    agrees(expected.status, seen.status) &&
+    agrees(expected.bound, seen.bound)
+  );
 }
+
+/** By value of the core: the reference's value that it equals. Both are immutable, and most outlast many entries. */
+const agreed = new WeakMap<object, object>();
 
 /**
  * Returns whether a value of the core equals that of the reference, apart from fields that the reference lacks. Null,
@@ -142,9 +147,12 @@ export function sameMachine(
 export function agrees(expected: unknown, seen: unknown): boolean {
   if (expected === seen) return true;
   if (!isObject(expected) || !isObject(seen)) return (expected ?? null) === (seen ?? null);
-  if (!Array.isArray(expected)) return Object.keys(expected).every((key) => agrees(expected[key], seen[key]));
-  const length = Math.max(expected.length, Number(seen['length']));
-  for (let i = 0; i < length; i += 1) if (!agrees(expected[i], seen[i])) return false;
+  if (agreed.get(seen) === expected) return true;
+  if (Array.isArray(expected)) {
+    const length = Math.max(expected.length, Number(seen['length']));
+    for (let i = 0; i < length; i += 1) if (!agrees(expected[i], seen[i])) return false;
+  } else if (!Object.keys(expected).every((key) => agrees(expected[key], seen[key]))) return false;
+  agreed.set(seen, expected);
   return true;
 }
 
