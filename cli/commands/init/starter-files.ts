@@ -65,7 +65,14 @@ const plan = faultPlans({ nodes: ['office'], span: '60s', kinds: ['crash'] });
 gate('no ticket is given out twice', tickets, { of: fc.record({ plan }), runs: 200 });
 `;
 
-const workflow = (install: readonly string[], exec: string): string => `name: Lockstep
+const steps = (commands: readonly string[]): string =>
+  commands.map((each) => `      - run: ${each}\n`).join('');
+
+const workflow = (
+  install: readonly string[],
+  exec: string,
+  tests: readonly string[],
+): string => `name: Lockstep
 
 on: [push, pull_request]
 
@@ -79,19 +86,22 @@ jobs:
           node-version: 26
       # Ubuntu otherwise forbids the throwaway view in which Lockstep runs your commands.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${exec} vitest run lockstep
+${steps(install)}      - run: ${exec} vitest run lockstep
         env:
           # Each commit tries other seeds, and the same ones when it is built again.
           LOCKSTEP_GATE_SEED: \${{ github.sha }}
-      - uses: actions/upload-artifact@v7
+${steps(tests)}      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: lockstep
           path: reports/out
 `;
 
-/** The workflow that runs all tests in the folder, for a project's package manager. */
-export function workflowFile({ name, version, install, exec }: PackageManager): StarterFile {
+/** The workflow that runs all tests in the folder, and then the project's own if it has any. */
+export function workflowFile(
+  { name, version, install, exec }: PackageManager,
+  hasTests = false,
+): StarterFile {
   const usesCorepack = name === 'yarn' && install.includes('--immutable');
   // Node does not include Corepack. Its commands replace those of any Yarn 1 on the runner, which needs `--force`.
   const setUp = usesCorepack
@@ -100,7 +110,7 @@ export function workflowFile({ name, version, install, exec }: PackageManager): 
   const commands = name === 'npm' ? ['npm ci'] : [setUp, [name, ...install].join(' ')];
   return {
     path: '.github/workflows/lockstep.yml',
-    text: workflow(commands, exec),
+    text: workflow(commands, exec, hasTests ? [`${name} run test`] : []),
     purpose: 'runs the test on GitHub',
   };
 }

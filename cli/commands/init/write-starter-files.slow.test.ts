@@ -75,6 +75,19 @@ describe('init', () => {
     expect(sandbox.stdout).toContain(commands.at(-1));
   });
 
+  it.each([
+    ['node --test', 'npm run test'],
+    ['echo "Error: no test specified" && exit 1', 'npx vitest run lockstep'],
+  ])('ends the workflow of a project whose tests are %j with %s', async (test, last) => {
+    writeFileSync(pathOf('package.json'), JSON.stringify({ scripts: { test } }));
+    await run('init');
+    expect(
+      readFileSync(pathOf(WORKFLOW), 'utf8')
+        .match(/(?<=- run: ).*/g)
+        ?.at(-1),
+    ).toBe(last);
+  });
+
   it('names the packages for the test that are not installed', async () => {
     mkdirSync(pathOf('node_modules/vitest'), { recursive: true });
     writeFileSync(pathOf('node_modules/vitest/index.js'), '');

@@ -73,7 +73,7 @@ export function init(
 ): ExitCode {
   const { system, seeds, remark, needs } = EXAMPLES[example];
   const manager = packageManagerFor(directory);
-  const files = [...EXAMPLES[example].files, workflowFile(manager)];
+  const files = [...EXAMPLES[example].files, workflowFile(manager, hasTestScript(directory))];
   const taken = files.filter(({ path, text }) => !isFree(resolve(directory, path), text));
   if (taken.length > 0) {
     const paths = taken.map(({ path }) => path).join(', ');
@@ -102,6 +102,12 @@ export function init(
     ...remark,
   ]);
   return EXIT.passed;
+}
+
+/** Whether `package.json` has a script `test`, other than the failing one that `npm init` writes. */
+function hasTestScript(directory: string): boolean {
+  const path = resolve(directory, 'package.json');
+  return existsSync(path) && /"test"\s*:\s*"(?!echo \\"Error)/.test(readFileSync(path, 'utf8'));
 }
 
 /**
