@@ -15,7 +15,7 @@ import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
-import { doubt } from '../sim/checks/property/obligations.ts';
+import { gap } from '../sim/checks/property/claim.ts';
 import { mustBeUsed } from './unused-gate.ts';
 import type {
   DocumentedInput,
@@ -91,7 +91,7 @@ export function documentedProperties(
   if (notes.length > 0) console.warn(notes.join('\n'));
   const doubts = cluster.exemptions
     .concat(configurationDefect)
-    .map((sentence) => doubt('your configuration', `because ${sentence}`));
+    .map((sentence) => gap('your configuration', `because ${sentence}`));
   const gate: ReturnType<typeof documentedProperties> = {
     of: documentedInputs(cluster),
     spec: withScenarios((input) => cluster.specOf(input), {

@@ -159,7 +159,7 @@ describe('a gate', () => {
     const undecided = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), families: [open] }) };
     gate(undecided);
     expect(log.mock.calls).toEqual([
-      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs \(first: seed \d+\),\s+time was short/)],
+      [expect.stringMatching(/INCOMPLETE[^]*open, time was short \(5 runs, e\.g\. seed \d+\)/)],
     ]);
     expect(failure({ ...undecided, requireComplete: true })).toContain('INCOMPLETE');
     expect(failure({ ...undecided, exercise: ['open'] })).toContain('VACUOUS');
@@ -194,7 +194,7 @@ describe('a gate', () => {
   it('does not pass if a required property was never exercised', () => {
     const message = failure({ ...sound, exercise: ['one-holder', 'no-such'] });
     expect(message).toMatch(
-      /^VACUOUS .*: 5 runs, [^]* never exercised:\n +no-such: There is no such property\.$/,
+      /^VACUOUS .*: 5 runs, [^]*no-such was never exercised, but is required: There\s+is\s+no\s+such\s+property\.$/,
     );
   });
 

@@ -132,8 +132,8 @@ it('a spec may move the drawn faults, and gets a warning if it ignores the drawn
     faults: plan.faults.map((each) => ({ ...each, at: each.at + 1 })),
   }));
   expect(runs).toBe(8);
-  expect(logged.join().match(/never reads the drawn key '\w+'/g)).toEqual([
-    "never reads the drawn key 'seed'",
+  expect(logged.join().match(/the drawn key '\w+' is never read/g)).toEqual([
+    "the drawn key 'seed' is never read",
   ]);
 });
 

@@ -251,9 +251,9 @@ it.each([
   expect(result.undecided.includes('the credentials that its client adds')).toBe(outcome === 'incomplete');
 });
 
-it('a shard is incomplete if it has confirmed a lasting refusal', async () => {
+it('a shard fails if it has confirmed a lasting refusal', async () => {
   expect(await campaignOf(killedAt('3'), forgetful(401), undefined, '--shard', '1/2')).toMatchObject({
-    outcome: 'incomplete',
+    outcome: 'violated',
     acceptable: ['observed the status 401 of GET http://app/'],
   });
 });
@@ -269,7 +269,9 @@ it('the entry for one undecided check does not accept another of the same proper
   const second = await campaignOf(`${parts}, ${accepting(first.acceptable)}`, app);
 
   expect(
-    [first, second].map(({ undecided }) => /find the command git during (.*)/.exec(undecided)?.[1]).sort(),
+    [first, second]
+      .map(({ undecided }) => /find the command git during (\S+ \S+)/.exec(undecided)?.[1])
+      .sort(),
   ).toEqual(['GET http://app/tag', 'GET http://app/version']);
 });
 

@@ -371,7 +371,7 @@ const FAILURES: Record<string, Case> = {
     wrong: "...service, nodes: { app: program('./app.mjs') }, requests: { app: [{ call: 'next' }] }",
     files: { 'app.mjs': 'let n = 0; export const next = () => (++n === 2 ? null.total : n);' },
     rightFiles: { 'app.mjs': 'let n = 0; export const next = () => ++n;' },
-    says: 'and without any fault, next() fails',
+    says: 'because without any fault, next() fails',
   },
 };
 

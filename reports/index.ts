@@ -140,11 +140,11 @@ export { comparisonSummary, comparisonVerdictLine } from './terminal/comparison-
 export { roundStep } from './campaign/histogram.ts';
 
 // Verdicts.
-export { resultOf, verdictOf } from './verdict/verdict.ts';
-export type { Claim, Outcome as VerdictOutcome, Verdict } from './verdict/verdict.ts';
+export { claimsOf, resultOf, verdictOf } from './verdict/verdict.ts';
+export type { Outcome as VerdictOutcome, Verdict } from './verdict/verdict.ts';
 export { THE_FIX, fixDoubts, withFixCheck } from './verdict/fix-doubts.ts';
 export { runVerdict } from './verdict/run-verdict.ts';
 export { campaignVerdict } from './verdict/campaign-verdict.ts';
-export { formatUndecided, outcomeLabel } from './verdict/verdict-texts.ts';
+export { formatClaims, outcomeLabel } from './verdict/verdict-texts.ts';
 export { completedOutcome } from './junit/verdict-case.ts';
 export { withCauses } from './failure/missing-causes.ts';

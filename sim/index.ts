@@ -159,7 +159,7 @@ export type { Objectives, StatedObjectives } from './checks/service/objectives.t
 
 // User-defined systems.
 export { always, conditionMonitor, propertyIdOf } from './checks/invariants/always.ts';
-export { PROGRAM_ENDED, SLOW_RECOVERY, UNDECIDED, UNENDED_OUTAGE } from './runs/results/finding.ts';
+export { PROGRAM_ENDED, SLOW_RECOVERY, UNENDED_OUTAGE } from './runs/results/finding.ts';
 export type { ProgramProfile } from './runs/input/calibration.ts';
 export type { FaultSelection } from './runs/input/drawn-faults.ts';
 export type { FaultLimits } from './world/spec/fault-limits.ts';
@@ -233,7 +233,7 @@ export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './runs/
 export { AttemptCounter } from './runs/results/attempts.ts';
 export type { AlikeAttempts, AttemptKind, Attempts } from './runs/results/attempts.ts';
 export type { Activity, ExpectedService, ServedCount } from './runs/results/activity.ts';
-export type { Finding, FindingSection, RunAccount, RunCounts } from './runs/results/finding.ts';
+export type { FindingSection, RunAccount, RunCounts } from './runs/results/finding.ts';
 export type { Outage } from './runs/results/outage.ts';
 export type {
   Absence,
@@ -319,7 +319,8 @@ export type { ListOf } from './debugging/shrink/shrink-list.ts';
 export { Shrinker } from './debugging/shrink/shrinker.ts';
 export type { AcceptedFailure, AcceptedResult } from './checks/property/accepted-failure.ts';
 export { kindOfFailure } from './debugging/shrink/kind-of-failure.ts';
-export type { ObligationResult, Obligations } from './checks/property/obligations.ts';
+export type { Claim, Finding } from './checks/property/claim.ts';
+export type { Obligations } from './checks/property/obligations.ts';
 export { nearbyInput } from './debugging/shrink/nearby-input.ts';
 export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './debugging/shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './debugging/shrink/shrunk-title.ts';

@@ -8,7 +8,7 @@ import type { Request, Subcommand } from '../subcommand.ts';
 import { OUTPUT_OPTIONS } from '../subcommand.ts';
 import { withActualCommand } from '../../reports/index.ts';
 import { outcomeLabel } from '../../reports/verdict/verdict-texts.ts';
-import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
+import { resultOf, claimsOf, verdictOf } from '../../reports/verdict/verdict.ts';
 import { pathValue } from '../options/values.ts';
 
 /** The options of the `check-config` command. */
@@ -35,9 +35,7 @@ export function checkConfig(
     advice,
     ignored = [],
   } = backend.checkConfiguration(file, ...moreFiles);
-  const undecided = ignored.filter(({ incomplete }) => incomplete).length;
-  const claim = { id: file, held: undecided === 0 ? 1 : 0, violated: 0, undecided, isRequired: false };
-  const verdict = verdictOf({ claims: [claim], untested: [], isCutShort: false, isSample: false });
+  const verdict = verdictOf(claimsOf('gap', ignored.some(({ incomplete }) => incomplete) ? [file] : []));
   if (show.json) {
     show.document({
       schema: 1,

@@ -3,14 +3,10 @@ import type { Subject } from './experiments/probes/probe.ts';
 import type { CheckFinding } from './experiments/verdict/finding.ts';
 import type { MissingHost } from '../programs/api/simulation.ts';
 import type { Cause } from './causes/causes.ts';
-import { plainTableName } from '../programs/api/calls.ts';
 import type { CheckShard } from './shard.ts';
-import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
-import type { Claim, Outcome, Verdict } from '../../reports/verdict/verdict.ts';
-import { gapId } from '../../sim/checks/property/claim-id.ts';
-import { normalizeMessage } from '../../sim/checks/property/signature.ts';
+import { gapId } from '../../sim/checks/property/claim.ts';
 import { defineExcuse } from '../../sim/index.ts';
-import type { ExcusedChecks } from '../../sim/index.ts';
+import type { Claim, ExcusedChecks } from '../../sim/index.ts';
 
 /** The user has listed the cause or the id of a finding in the accept file. */
 export const ACCEPTED = defineExcuse({ effect: 'exempt', cause: 'as an accepted finding' });
@@ -46,11 +42,10 @@ export const LEFT_BY_STALL = 'a process stalled before the remaining experiments
 /** Matches the reason given for a route whose tests try only its refusals. */
 const ONLY_REFUSED = /^none of its requests succeeded \(4\d\d\)$/;
 
-/** With the name of a failure after it, this entry of the accept file allows that it cannot be reproduced. */
-export const UNPROVEN = 'unproven ';
-
-/** The words between an entry and the name of the accept file, in a sentence that suggests that entry. */
-export const UNDER_ACCEPT = ' under accept in ';
+/** Returns the gap of a failure that cannot be reproduced. */
+export function unproven(name: string, text: string): Claim {
+  return { kind: 'unproven', id: `unproven ${name}`, severity: 'gap', text };
+}
 
 /** The name of the claim that a check leaves the user's own data alone. */
 export const ORIGINALS = 'the original databases';
@@ -118,7 +113,7 @@ export interface CheckReport {
   readonly unracedPairs?: readonly UnracedPair[];
   /** The `failure` of each entry of the accept file. Default: none. */
   readonly accept?: readonly string[];
-  /** Those of them that have matched a finding, or a gap that `omissions` would have had. */
+  /** Those of them that have matched a finding, or a reason of a route. */
   readonly usedEntries?: readonly string[];
   /** Those of them that have matched nothing, if the check has tried all that it could. */
   readonly unusedEntries?: readonly string[];
@@ -157,9 +152,9 @@ export interface CheckReport {
   readonly mayHaveChangedOriginal?: boolean;
   /** Whether an original database is known to have changed, which fails the check. */
   readonly hasChangedOriginal?: boolean;
-  /** Those of `notes` that leave the check incomplete. */
-  readonly omissions?: readonly string[];
-  /** Sentences about further limits of this check. */
+  /** The gaps for which no other field stands. */
+  readonly omissions?: readonly Claim[];
+  /** Sentences about limits of this check that do not count against it. */
   readonly notes: readonly string[];
   readonly experiments: number;
   /** The numbers of combinations that have run, that could not run in full, and for which the budget was too short. */
@@ -179,7 +174,7 @@ export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly Unch
 }
 
 /** Returns the entries that accept a gap which another test of one of these routes would close. The first is the narrowest. */
-function entriesOfRoutes(...routes: readonly string[]): readonly string[] {
+export function entriesOfRoutes(...routes: readonly string[]): readonly string[] {
   return [...routes, '*'].map((route) => gapId(route));
 }
 
@@ -199,17 +194,6 @@ export function doubtfulFindings({ minor }: Pick<CheckReport, 'minor'>): readonl
   return minor.filter(({ isDoubtful }) => isDoubtful === true);
 }
 
-/**
- * The tables that were taken for logs, and in which a request has lost a row although it reported success. Another program
- * may rely on such a table, as on an outbox, and only the user knows.
- */
-export function doubtfulTables({ minor, logTables }: CheckReport): readonly string[] {
-  const lost = minor
-    .map((finding) => (finding.ifRead?.finding ?? finding).defect)
-    .flatMap(({ mechanism, tables }) => (mechanism.startsWith('ignored-') ? tables : []));
-  return logTables.filter((table) => lost.some((each) => plainTableName(each) === plainTableName(table)));
-}
-
 /** Counts the findings that do not fail a check. */
 export function excusedFindings({
   accepted,
@@ -221,74 +205,9 @@ export function excusedFindings({
   ].filter(({ checks }) => checks > 0);
 }
 
-/**
- * The verdict of a check. It is complete if every route that changes data was checked, every planned combination has
- * run, and every finding is proven.
- */
-export function checkVerdict(report: CheckReport): Verdict {
-  const { findings, checkedRoutes, probes, shard, accept = [] } = report;
-  const claims = (kind: 'held' | 'violated', ids: readonly string[]): Claim[] =>
-    ids.map((id) => ({ id, held: 0, violated: 0, undecided: 0, isRequired: false, [kind]: 1 }));
-  const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
-  return verdictOf({
-    claims: [
-      ...claims('held', checkedRoutes),
-      ...claims(
-        'violated',
-        findings.map(({ id }) => id),
-      ),
-      ...claims('violated', report.hasChangedOriginal === true ? [ORIGINALS] : []),
-      ...gapClaims(report),
-    ],
-    accept,
-    untested: checkedRoutes.length === 0 && !isEmptyShard ? ['no route was checked'] : [],
-    isCutShort: report.isInterrupted,
-    isSample: false,
-  });
-}
-
-/** Returns the claims that leave a check incomplete, each with the entry that accepts it, or that would. */
-function gapClaims(report: CheckReport): readonly Claim[] {
-  const { accept = [], possibleLimits = [], uninterruptedRoutes = [], unracedPairs = [] } = report;
-  const gap = (id: string, entries: readonly string[] = []): Claim => {
-    const entry = entries.find((each) => accept.includes(each)) ?? entries[0];
-    return {
-      id,
-      held: 0,
-      violated: 0,
-      undecided: 1,
-      isRequired: false,
-      ...(entry !== undefined && { entry }),
-    };
-  };
-  return [
-    ...gapsOf(report).map((each) => gap(each.route, entriesOfGap(each))),
-    ...(report.untestedRoutes ?? []).map((route) => gap(route, entriesOfRoutes(route))),
-    ...[...possibleLimits, ...uninterruptedRoutes].map(({ route }) => gap(route, entriesOfRoutes(route))),
-    ...unracedPairs.map(({ routes }) => gap(routes.join(' against '), entriesOfRoutes(...routes))),
-    ...report.unproven.map((id) => gap(id, [UNPROVEN + id])),
-    // Some sentences name an entry of their own, and are left out if the accept file has it.
-    ...(report.omissions ?? []).map((text) =>
-      gap(text, text.includes(UNDER_ACCEPT) ? [] : [gapId(normalizeMessage(text))]),
-    ),
-    ...doubtfulTables(report).map((name) => gap(name, [gapId(`the lost rows of ${name}`)])),
-    ...doubtfulFindings(report).map(({ id }) => gap(id)),
-    ...(report.missingHosts ?? []).map(({ host }) => gap(host, [gapId(`the calls of ${host}`)])),
-    ...wideEntries(report).map(({ entry }) => gap(entry)),
-    ...(report.cutShort === undefined ? [] : [gap('the remaining experiments')]),
-    ...(report.mayHaveChangedOriginal === true ? [gap(ORIGINALS)] : []),
-  ];
-}
-
-/** Returns the entries of the accept file that have matched nothing. A failure that is hard to reproduce need not appear. */
-export function unusedEntries(report: CheckReport): readonly string[] {
-  const { accept = [], usedEntries = [], probes, shard, cutShort, isInterrupted } = report;
-  if (probes.left > 0 || shard !== null || cutShort !== undefined || isInterrupted) return [];
-  const used = [...usedEntries, ...checkVerdict(report).accepted.map(({ entry }) => entry)];
-  return accept.filter((entry) => !used.includes(entry) && !entry.startsWith(UNPROVEN));
-}
-
-/** The verdict of a check as scripts get it. */
-export function checkResult(report: CheckReport): Outcome {
-  return resultOf(checkVerdict(report), report.requiresComplete);
+/** Returns a report as it is after `--accept` has added the causes of its findings to the accept file. */
+export function withFindingsAccepted(report: CheckReport): CheckReport {
+  const accepted = [...report.accepted, ...report.findings.map(({ id }) => id)];
+  const addedEntries = [...new Set(report.findings.flatMap(({ causeIds }) => causeIds))];
+  return { ...report, findings: [], accepted, addedEntries };
 }

@@ -14,12 +14,13 @@ import type { Interrupt } from '../../runner/host/interrupt.ts';
 import { isSettling } from '../../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
-import { unusedEntries } from './check-report.ts';
+import { unusedEntries } from './check-verdict.ts';
+import { withFindingsAccepted } from './check-report.ts';
 import type { CheckReport } from './check-report.ts';
+import { coverageGaps, leftOut } from './experiments/lab/gap.ts';
 import { isService, serverNodes } from './experiments/lab/simulated/lab-system.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
 import type { InPlaceOptions } from './in-place/check-in-place.ts';
-import { describeLeftOut } from './left-out.ts';
 import type { Variables } from './project/env-file.ts';
 import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
@@ -83,7 +84,9 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
     ? { ...found, warnings: [REAL_FILES_WARNING, ...(found.warnings ?? [])] }
     : found;
   const listed = { ...warned, unusedEntries: (inPlace?.only ?? null) === null ? unusedEntries(warned) : [] };
-  const report = request.accepts ? acceptAll(listed, host) : listed;
+  const report = request.accepts ? withFindingsAccepted(listed) : listed;
+  if (report.addedEntries?.[0] !== undefined)
+    addToAcceptFile(report.acceptFile, host.directory, report.addedEntries);
   if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
   return report;
 }
@@ -184,20 +187,18 @@ async function searched(
     for (const step of steps) noteCredentials(JSON.stringify(step.request), true);
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
-    const leftOut = describeLeftOut(dispatcher, accepted, acceptFileOf(loaded.path));
-    const reported = results.report(dispatcher.whyLeft);
     const exitCode = recording?.exitCode ?? 0;
+    const failed = `what the recorded tests may have left out, because they have failed (exit code ${exitCode})`;
     const omissions = [
-      ...(exitCode === 0
-        ? []
-        : [`what the recorded tests may have left out, because they have failed (exit code ${exitCode})`]),
-      ...dispatcher.omissions,
-      ...dispatcher.failures.omissions(accepted.accept, acceptFileOf(loaded.path)),
-      ...leftOut.omissions,
-      ...search.background.unreadDatabases.map(
-        (name) => `the data of ${name} is not compared: check a system in which it has no replicas`,
+      ...(exitCode === 0 ? [] : [leftOut(failed)]),
+      ...dispatcher.failures.gaps(accepted.accept),
+      ...dispatcher.coverage.flatMap(coverageGaps),
+      ...dispatcher.gaps,
+      ...search.background.unreadDatabases.map((name) =>
+        leftOut(`the data of ${name} is not compared: check a system in which it has no replicas`),
       ),
     ];
+    const unclaimed = dispatcher.coverage.flatMap(({ id, kind }) => (kind === 'unclaimed' ? id : []));
     return {
       system: loaded.path,
       source,
@@ -205,13 +206,12 @@ async function searched(
       cutShort: recording?.cutShort,
       ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
-      ...reported,
-      usedEntries: [...(reported.usedEntries ?? []), ...leftOut.usedEntries],
+      ...results.report(dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],
       missingHosts: dispatcher.missingHosts,
-      notes: [...omissions, ...leftOut.notes],
+      notes: unclaimed.length === 0 ? [] : [`properties that need runs with seeds: ${unclaimed.join(', ')}`],
       omissions,
       experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
@@ -227,11 +227,4 @@ async function searched(
 
 function withoutNodeEnv(variables: Variables): Variables {
   return Object.fromEntries(Object.entries(variables).filter(([name]) => name !== 'NODE_ENV'));
-}
-
-function acceptAll(report: CheckReport, host: Host): CheckReport {
-  const ids = report.findings.map(({ id }) => id);
-  const entries = [...new Set(report.findings.flatMap(({ causeIds }) => causeIds))];
-  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, entries);
-  return { ...report, findings: [], accepted: [...report.accepted, ...ids], addedEntries: entries };
 }

@@ -2,13 +2,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript6';
 import { expect, it, onTestFinished } from 'vitest';
+import { readAcceptFile } from './accept-file.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import type { Survey } from './experiments/probes/survey.ts';
 import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { plainPaint } from '../../reports/index.ts';
 import { NO_METER, NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { WorkPlan } from '../../runner/host/progress.ts';
-import { checkVerdict } from './check-report.ts';
+import { checkVerdict } from './check-verdict.ts';
 import type { ProvenFinding } from './check-report.ts';
 import { USUAL_SYSTEM, check } from './check.ts';
 import type { CheckRequest } from './check.ts';
@@ -62,7 +64,7 @@ function project({ app = `program('../app.cjs')`, requests = '', flow = '', file
     ...sandbox.host(),
     progress: { ...NO_PROGRESS, work: (plan: WorkPlan) => (plans.push(plan), NO_METER) },
   };
-  return { host, plans, pathOf, read: (file: string) => readFileSync(pathOf(file), 'utf8') };
+  return { sandbox, host, plans, pathOf, read: (file: string) => readFileSync(pathOf(file), 'utf8') };
 }
 
 it('proves the finding of a flow, and writes its files', async () => {
@@ -213,7 +215,15 @@ it('names a host that the simulation lacks, with a node that makes the check pos
 
 it.each([
   [1000, []],
-  [3000, [expect.stringMatching(/^PUT .limit writes limits after .* 'unchecked late writes to limits'/)]],
+  [
+    3000,
+    [
+      {
+        id: 'unchecked late writes to limits',
+        text: expect.stringMatching(/^PUT .limit writes limits after/) as string,
+      },
+    ],
+  ],
 ])('is complete only if it has waited for a write %i ms after the response', async (delay, omissions) => {
   const service = SERVICE.replace(
     "db.prepare('update limits set daily = daily + 50').run();",
@@ -247,4 +257,22 @@ it("gives no call the line of a compiler's helper, and marks that of a lazy quer
   expect(eager.source).toBe('app.ts:5');
   expect(eager.isApproximate).toBeUndefined();
   expect(lazy.isApproximate).toBe(true);
+});
+
+it('shows and accepts the result of the last check without running the service', async () => {
+  const { sandbox } = project({ flow: FLOW });
+  const run = async (...options: string[]) => [
+    await sandbox.run(createBackend(sandbox.host()), 'check', ...options),
+    sandbox.stdout,
+  ];
+  expect((await run('--last'))[0]).toBe(2);
+  const first = await run('--jobs', '1', '--verbose');
+  writeTree(sandbox.directory, { 'app.cjs': 'process.exit(3);' });
+
+  expect(first).toEqual([1, expect.stringContaining('NOT IDEMPOTENT')]);
+  expect(await run('--last', '--verbose')).toEqual(first);
+  const accepted = await run('--last', '--accept');
+  const entry = /added: (.*)/.exec(String(accepted[1]))?.[1];
+  expect(await run('--last', '--accept')).toEqual([0, accepted[1]]);
+  expect(readAcceptFile('lockstep/check.yaml', sandbox.directory).accept).toEqual([entry]);
 });

@@ -98,7 +98,7 @@ describe('a check passes', { timeout: 120_000 }, () => {
     const options = "properties: [always('refunds are paid', () => null)]";
     expect(await checked({ handler: ASSERTS, options, files })).toMatchObject({
       ...PASSED,
-      notes: ['refunds-are-paid: no experiment has checked it'],
+      unusedEntries: [],
     });
   });
 });

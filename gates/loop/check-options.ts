@@ -1,5 +1,5 @@
-import { doubt } from '../../sim/checks/property/obligations.ts';
-import type { ObligationResult } from '../../sim/index.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
+import type { Claim } from '../../sim/index.ts';
 import { expectKnown } from '../../sim/primitives/values/expect-known.ts';
 
 /** The subject of the doubts about a gate as a whole. */
@@ -24,6 +24,6 @@ export function checkOptions(options: { readonly exercise?: unknown }, own: read
 }
 
 /** Returns a doubt if a gate's options ask for no run. */
-export function runsDoubts({ runs = 1 }: { readonly runs?: number }): readonly ObligationResult[] {
-  return runs >= 1 ? [] : [doubt(THE_GATE, `because its option runs is ${runs}`)];
+export function runsDoubts({ runs = 1 }: { readonly runs?: number }): readonly Claim[] {
+  return runs >= 1 ? [] : [gap(THE_GATE, `because its option runs is ${runs}`)];
 }

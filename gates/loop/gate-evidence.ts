@@ -20,8 +20,6 @@ interface VerdictTerms extends Pick<CampaignSettings, 'required' | 'isPart'> {
   readonly isSingleRun: boolean;
   /** The check of the fix, if the gate runs a stored failure. */
   readonly recheck: RecheckReport | undefined;
-  /** Warnings about the gate itself. */
-  readonly warnings: readonly string[];
 }
 
 /** Counts the runs of a gate as a campaign, so that it has the command's verdict and warnings. */
@@ -47,7 +45,7 @@ export class GateEvidence {
   }
 
   /** Returns whether a gate without a violation fails, and its summary. */
-  verdict({ requiresComplete, isSingleRun, recheck, warnings, ...terms }: VerdictTerms): {
+  verdict({ requiresComplete, isSingleRun, recheck, ...terms }: VerdictTerms): {
     readonly fails: boolean;
     readonly text: string;
   } {
@@ -59,20 +57,10 @@ export class GateEvidence {
       recheck,
     );
     const verdict = campaignVerdict(campaign);
-    const [head = '', ...details] = gateSummary(
-      {
-        ...summary,
-        properties: campaign.properties,
-        vacuous: campaign.vacuous,
-        accepted: withAcceptedClaims(summary.accepted, verdict),
-      },
-      verdict,
-      plainPaint,
-      warnings,
-    );
+    const accepted = withAcceptedClaims(summary.accepted, verdict);
+    const [head = '', ...details] = gateSummary({ ...summary, accepted }, verdict, plainPaint);
     // Shrinking has removed all that the failure does not need, so nobody can act on a warning about what its run lacks.
-    const isQuiet =
-      recheck !== undefined && isSingleRun && verdict.outcome === 'passed' && warnings.length === 0;
+    const isQuiet = recheck !== undefined && isSingleRun && verdict.outcome === 'passed';
     const further =
       recheck === undefined
         ? ''

@@ -1,7 +1,7 @@
 import { formatCount, neverRuns, resultOf } from '../../reports/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import { printNow } from '../announce-failure.ts';
 import type { TestLocation } from '../test-location.ts';
 import { GateEvidence } from './gate-evidence.ts';
@@ -64,7 +64,7 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     hashes.push(hash);
     return end(resultOf(verdict, requireComplete) === 'passed' ? null : text, text);
   }
-  evidence.tally.addDoubts(subject.doubts);
+  evidence.tally.addClaims(subject.doubts);
   for (let index = (shard?.number ?? 1) - 1; ; index += shard?.of ?? 1) {
     const isDue = index < minRuns || (index < planned && budget.allows(hashes.length));
     if (!isDue) break;
@@ -93,10 +93,10 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   const made = `${formatCount(hashes.length, 'run')}${total === null ? '' : ` of ${total.toLocaleString('en')}`}`;
   if (budget.wasCut) {
     const cut = `the test's time limit left time for ${made}. Raise its timeout: test(name, { timeout: 0 }, …).`;
-    evidence.tally.addDoubts([doubt(THE_GATE, cut)]);
+    evidence.tally.addClaims([gap(THE_GATE, cut)]);
   } else if (total !== null && hashes.length < total) {
     const cut = `its budget left time for ${made}. Raise it, or leave out runs to make as many as it allows.`;
-    evidence.tally.addDoubts([doubt(THE_GATE, cut)]);
+    evidence.tally.addClaims([gap(THE_GATE, cut)]);
   }
   const recheck = yield* awaited(subject.recheck?.());
   if (typeof recheck === 'string') return end(recheck);
@@ -108,7 +108,6 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     isSingleRun: terms.isSingleRun && (terms.exercise ?? []).length === 0 && !programs.some(neverRuns),
     requiresComplete: requireComplete,
     recheck,
-    warnings: subject.warnings?.() ?? [],
   });
   return end(fails ? text : null, text);
 }

@@ -1,6 +1,6 @@
 import type { RecheckReport, RunEvidence, Seed, Verdict } from '../../reports/index.ts';
 import type { RepeatedRun } from '../../runner/backend/simulation-backend.ts';
-import type { ObligationResult, PropertyInfo, RunResult } from '../../sim/index.ts';
+import type { Claim, PropertyInfo, RunResult } from '../../sim/index.ts';
 import type { Eventually } from './task.ts';
 
 /** The result of a run, with the observations that show whether it tested anything. */
@@ -25,12 +25,10 @@ export interface GateSubject {
   /** The ids of the properties that must be exercised, if the gate does not name them. */
   readonly required: readonly string[];
   /** The reasons to doubt the result that belong to no run. */
-  readonly doubts: readonly ObligationResult[];
+  readonly doubts: readonly Claim[];
   /** The seeds that a scenario file asks for, if any. */
   readonly seeds?: readonly Seed[];
   run(seed: Seed): Eventually<ObservedRun>;
-  /** Returns warnings about the runs as a whole, after the last one. */
-  warnings?(): readonly string[];
   /** Repeats the run of a seed to check determinism. `first` is its earlier result. */
   repeat(seed: Seed, first: RunResult): Eventually<RepeatedRun>;
   /** Shrinks a failing seed, writes its files, and returns the report. `position` is the sentence on which run it was. */

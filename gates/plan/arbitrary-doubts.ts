@@ -1,7 +1,8 @@
 import type * as fc from 'fast-check';
-import type { Micros, ObligationResult, RunSpan } from '../../sim/index.ts';
-import { formatDuration } from '../../sim/index.ts';
-import { doubt, unitDoubts, unitHint } from '../../sim/checks/property/obligations.ts';
+import type { Micros, Claim, RunSpan } from '../../sim/index.ts';
+import { MILLISECOND, formatDuration } from '../../sim/index.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
+import { unitHint } from '../../sim/checks/property/obligations.ts';
 import { expectKnown } from '../../sim/primitives/values/expect-known.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 
@@ -28,7 +29,7 @@ const OPTIONS = [
 const SAMPLES = 20;
 
 /** The doubts of the arbitraries that have generated a value. A gate cannot see the parts of its arbitrary otherwise. */
-const reported = new Set<ObligationResult>();
+const reported = new Set<Claim>();
 let hasAnyDoubt = false;
 
 /** The option `span` with which each plan of `faultPlans` was drawn. */
@@ -38,11 +39,11 @@ export const SPANS = new WeakMap<object, Micros>();
 const MIN_SPAN_SHARE = 1 / 500;
 
 /** Returns a doubt if the faults of a drawn plan can reach only the very start of its run. */
-export function spanDoubts(plan: object | undefined, { chaos }: RunSpan): readonly ObligationResult[] {
+export function spanDoubts(plan: object | undefined, { chaos }: RunSpan): readonly Claim[] {
   const span = (plan && SPANS.get(plan)) ?? chaos;
   if (span >= MIN_SPAN_SHARE * chaos) return [];
   const reason = `because its option span covers only the first ${formatDuration(span)} of the run`;
-  return [doubt('faultPlans', reason, unitHint(span))];
+  return [gap('faultPlans', reason, unitHint(span))];
 }
 
 /**
@@ -56,9 +57,12 @@ export function withOptionDoubts<A>(
   arbitrary: fc.Arbitrary<A>,
 ): fc.Arbitrary<A> {
   expectKnown(name, options, OPTIONS);
-  const doubts = ['span', 'timeout'].flatMap((key) =>
-    unitDoubts(name, key, Number(Reflect.get(options, key))),
-  );
+  const doubts = ['span', 'timeout'].flatMap((key) => {
+    const micros = Number(Reflect.get(options, key));
+    // 1 is the usual way to ask for no such time.
+    if (!(micros > 1 && micros < MILLISECOND)) return [];
+    return gap(name, `because its option ${key} is only ${micros} µs`, unitHint(micros));
+  });
   if (doubts.length === 0) return arbitrary;
   hasAnyDoubt = true;
   return arbitrary.map((value) => {
@@ -68,7 +72,7 @@ export function withOptionDoubts<A>(
 }
 
 /** Returns the doubts of the marked arbitraries from which this one is built. */
-export function arbitraryDoubts<A>(arbitrary: fc.Arbitrary<A>): readonly ObligationResult[] {
+export function arbitraryDoubts<A>(arbitrary: fc.Arbitrary<A>): readonly Claim[] {
   if (!hasAnyDoubt) return [];
   reported.clear();
   const values = drawnValues(arbitrary, 0);

@@ -5,7 +5,7 @@ import { joinPath } from '../../reports/paths.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { PACKAGE_ROOT } from '../../runner/host/package-root.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
-import type { ObligationResult, ProcessTypes } from '../../sim/index.ts';
+import type { Claim, ProcessTypes } from '../../sim/index.ts';
 import { printNow } from '../announce-failure.ts';
 import type { Gate } from './gate-options.ts';
 import type { TestLocation } from '../test-location.ts';
@@ -21,7 +21,7 @@ interface ScenarioWriter<D> {
   /** Returns the text of a scenario file that has the run of an input, and checks one property. */
   readonly fileOf: (input: D, property: string) => string;
   /** What the scenarios leave undecided, whatever their runs show. Default: nothing. */
-  readonly doubts?: readonly ObligationResult[];
+  readonly doubts?: readonly Claim[];
 }
 
 /** The writers by the `spec` that they belong to, so that a gate with another `spec` has none. */
@@ -110,7 +110,7 @@ function hashOfReplay(file: string): string | undefined {
 }
 
 /** Returns the doubts that were declared with the scenarios of a gate. */
-export function doubtsOf<D, T extends ProcessTypes>(gate: Gate<D, T>): readonly ObligationResult[] {
+export function doubtsOf<D, T extends ProcessTypes>(gate: Gate<D, T>): readonly Claim[] {
   return writerOf(gate)?.doubts ?? [];
 }
 

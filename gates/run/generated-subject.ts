@@ -54,11 +54,10 @@ export function generatedSubject<D, T extends ProcessTypes>(
       const observer = specObserver(built, given.exercise !== undefined);
       showNextRun();
       const result = watchedRun({ ...built, watch: [built.watch ?? [], observer.watches].flat() });
-      const { obligations = [], ...findings } = observer.findings(result);
-      const all = [...obligations, ...inputUse.add(input, built, result.hash)];
-      return { result, ...findings, obligations: all, seed: built.seed, checked: propertiesOf(built) };
+      const found = observer.findings(result);
+      const claims = [...(found.claims ?? []), ...inputUse.add(input, built, result.hash)];
+      return { result, ...found, claims, seed: built.seed, checked: propertiesOf(built) };
     },
-    warnings: () => inputUse.warnings(),
     repeat: (seed) => repeatLater(() => spec(valueOf(seed).value), stackInFiles),
     report(seed, failed, position) {
       const value = valueOf(seed);

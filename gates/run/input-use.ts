@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
+import { missed, warning } from '../../sim/checks/property/claim.ts';
 import { traceLine } from '../../sim/index.ts';
-import type { FaultPlan, ObligationResult, ProcessTypes, RunSpec } from '../../sim/index.ts';
+import type { FaultPlan, Claim, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { spanDoubts } from '../plan/arbitrary-doubts.ts';
 
 /** Observes whether what fast-check draws reaches the runs. A gate's function `spec` can drop it by mistake. */
@@ -25,32 +26,23 @@ export class InputUse {
     return copy;
   }
 
-  /** Returns a warning for each key that no run has read. */
-  warnings(): readonly string[] {
-    return [...this.isRead].flatMap(([key, isRead]) =>
-      isRead ? [] : `spec never reads the drawn key '${key}'`,
-    );
+  /** Returns the claims about the run of an input. `hash` is that of its events. */
+  add<T extends ProcessTypes>(input: unknown, spec: RunSpec<T>, hash: string): readonly Claim[] {
+    const keys = [...this.isRead].map(([key, isMet]) => ({
+      ...warning(`the drawn key '${key}'`, 'is never read by spec'),
+      isMet,
+    }));
+    return [...this.variation(input, `${spec.seed} ${hash}`), ...planUse(input, spec), ...keys];
   }
 
-  /** Returns the obligations that the run of an input meets or misses. `hash` is that of its events. */
-  add<T extends ProcessTypes>(input: unknown, spec: RunSpec<T>, hash: string): readonly ObligationResult[] {
-    return [...this.variation(input, `${spec.seed} ${hash}`), ...planUse(input, spec)];
-  }
-
-  private variation(input: unknown, run: string): readonly ObligationResult[] {
+  private variation(input: unknown, run: string): readonly Claim[] {
     if (this.hasVaried) return [];
     this.first ??= { input, run };
     if (isDeepStrictEqual(input, this.first.input)) return [];
     this.hasVaried = run !== this.first.run;
     const remedy = 'Build the run from the argument of spec.';
-    return [
-      {
-        id: 'the drawn values',
-        isMet: this.hasVaried,
-        reason: 'because all of them gave the same run',
-        remedy,
-      },
-    ];
+    const same = missed('the drawn values', 'because all of them gave the same run', remedy);
+    return [{ ...same, isMet: this.hasVaried }];
   }
 }
 
@@ -58,7 +50,7 @@ export class InputUse {
 function planUse(
   input: unknown,
   { plan: used, span }: Pick<RunSpec<ProcessTypes>, 'plan' | 'span'>,
-): readonly ObligationResult[] {
+): readonly Claim[] {
   const parts: readonly unknown[] = [input, ...Object.values<unknown>({ ...(input as object) })];
   const plans = parts.filter(isPlan);
   const drawn = plans.flatMap(({ faults }) => faults);
@@ -72,7 +64,7 @@ function planUse(
   const isMet = drawn.flatMap(marksOf).some((mark) => marks.has(mark));
   const remedy = 'Put the drawn plan into what spec returns.';
   return [
-    { id: 'the drawn plan', isMet, reason: 'because no run has any of its faults', remedy },
+    { ...missed('the drawn plan', 'because no run has any of its faults', remedy), isMet },
     ...spanDoubts(plans[0], span),
   ];
 }

@@ -7,13 +7,13 @@ import type { TestLocation } from '../test-location.ts';
 import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
-import { THE_FIX, formatUndecided, printable, runVerdict } from '../../reports/index.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import { THE_FIX, formatClaims, printable, runVerdict } from '../../reports/index.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import type { GateReplay } from '../loop/subject.ts';
 import { expectSecretsOfHeader } from '../../runner/replay/masked-trace.ts';
 
 /** The gate's input is opaque, so no run near it can be generated. */
-const NO_NEARBY_RUNS = doubt(
+const NO_NEARBY_RUNS = gap(
   THE_FIX,
   'because other timings can hide a bug',
   'Run the gate without LOCKSTEP_REPLAY.',
@@ -61,8 +61,8 @@ export function replayOf<D, T extends ProcessTypes>(
           'Current verdict:',
           '',
         ];
-  const verdict = runVerdict({ result, obligations: [NO_NEARBY_RUNS] });
+  const verdict = runVerdict({ result, claims: [NO_NEARBY_RUNS] });
   const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
-  const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
+  const summary = again.summary.length > 0 ? again.summary : [heading, ...formatClaims(verdict.undecided)];
   return { verdict, hash: result.hash, text: [...preface, ...summary.map(printable)].join('\n') };
 }

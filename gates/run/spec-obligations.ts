@@ -1,6 +1,8 @@
+import { missed, untested } from '../../sim/checks/property/claim.ts';
+import { allObservers } from '../../sim/runs/results/observers.ts';
 import { obligationObserver } from '../../runner/run/obligation-observer.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
-import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
+import type { ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
 import type { ObservedSpec } from '../../sim/runs/results/system-run.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
@@ -29,37 +31,26 @@ export function specObserver<T extends ProcessTypes>(
   const checked = propertiesOf(spec);
   const chosen = hasExercise ? [] : checked.filter(({ id }) => !AUTOMATIC.has(id));
   const expected = chosen.filter(({ id }) => !OF_CLUSTER.has(id)).map(({ id }) => id);
-  const observer = obligationObserver<T>({ expected, faults: 'some' }, spec);
   // A defined system has this property if it has requests, even if a generated plan has replaced them with none.
   const hasRequests = spec.plan.requests.length > 0 || checked.some(({ id }) => id === REQUESTS_DELIVERED);
-  const own = spec.observe?.();
-  return {
-    watches: [...observer.watches, ...(own?.watches ?? [])],
-    findings(result) {
-      const reached = new Set(
-        result.properties.filter(({ exercised, isWaived }) => exercised > 0 || isWaived).map(({ id }) => id),
-      );
-      const ofProperties: ObligationResult = {
-        id: 'the properties',
-        isMet: chosen.some(({ id }) => reached.has(id)),
-        reason: 'because none of them was ever exercised',
-        isRequired: true,
-      };
-      const ofRequests: ObligationResult = {
-        id: 'the requests',
-        isMet: result.counts.requests > 0,
-        reason: 'because no request of any plan reached a node',
-        remedy: "A generated plan replaces the system's requests, and gate(name, system, { of }) keeps them.",
-      };
-      const { obligations = [] } = observer.findings(result);
-      return {
-        ...own?.findings(result),
-        obligations: [
-          ...(chosen.length > 0 ? [ofProperties] : []),
-          ...(hasRequests ? [ofRequests] : []),
-          ...obligations,
-        ],
-      };
-    },
+  const findings: RunObserver<T>['findings'] = ({ properties, counts }) => {
+    const isMet = properties.some(
+      ({ id, exercised, isWaived }) => (exercised > 0 || isWaived) && chosen.some((each) => each.id === id),
+    );
+    const idle = { ...untested('the properties', 'because none of them was ever exercised'), isMet };
+    const remedy =
+      "A generated plan replaces the system's requests, and gate(name, system, { of }) keeps them.";
+    const unsent = missed('the requests', 'because no request of any plan reached a node', remedy);
+    return {
+      claims: [
+        ...(chosen.length > 0 ? [idle] : []),
+        ...(hasRequests ? [{ ...unsent, isMet: counts.requests > 0 }] : []),
+      ],
+    };
   };
+  return allObservers([
+    { watches: [], findings },
+    obligationObserver<T>({ expected, faults: 'some' }, spec),
+    ...(spec.observe === undefined ? [] : [spec.observe()]),
+  ]);
 }

@@ -6,14 +6,14 @@ import { SECOND, withoutFaultSteps, SpecError, kindOfFailure, withCause } from '
 import type {
   DefinedSystem,
   FaultPlan,
-  ObligationResult,
+  Claim,
   RunResult,
   SystemInput,
   TimedFault,
   WorldProfile,
 } from '../../sim/index.ts';
 import { drawingSeed } from '../environment-overrides.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import { arbitraryDoubts, spanDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, isArbitrary, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
@@ -106,7 +106,7 @@ export function drawnPlans(of: unknown): DrawnPlans {
 function drawing(of: unknown): {
   readonly arbitrary: fc.Arbitrary<DrawnParts>;
   readonly valueOf: (seed: Seed) => fc.Value<DrawnParts>;
-  readonly doubts: readonly ObligationResult[];
+  readonly doubts: readonly Claim[];
 } {
   checkPeer(PEERS.arbitraries);
   if (!isArbitrary(of))
@@ -127,13 +127,13 @@ function onlyPlanOf(drawn: DrawnParts): FaultPlan {
 }
 
 /** An empty plan takes the system's faults away, and puts nothing in their place. */
-function emptyPlanDoubts(drawnOf: (seed: Seed) => DrawnParts): readonly ObligationResult[] {
+function emptyPlanDoubts(drawnOf: (seed: Seed) => DrawnParts): readonly Claim[] {
   for (let seed = 1; seed <= MAX_EMPTY_PLANS; seed += 1) {
     const { plan } = { ...drawnOf(seed) };
     const { faults = [], requests = [] } = plan ?? {};
     if (plan === undefined || faults.length + requests.length > 0) return [];
   }
-  return [doubt('the drawn plan', 'because it is always empty', "Omit it to keep the system's faults.")];
+  return [gap('the drawn plan', 'because it is always empty', "Omit it to keep the system's faults.")];
 }
 
 /** Returns the system's input for a seed, with the drawn parts in it. */

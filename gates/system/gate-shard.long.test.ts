@@ -117,7 +117,7 @@ describe('the shards of a gate', () => {
     const idle = counting(999, 999);
     for (const number of [1, 2]) expect(await said(idle, { runs: 4 }, number, 2)).toBeNull();
     const { code, stdout } = await lockstep('merge', ...partFiles());
-    expect(stdout).toContain('required, but never exercised:\n               no-node-counts-beyond-999');
+    expect(stdout).toContain('no-node-counts-beyond-999 was never exercised');
     expect(code).toBe(4);
   });
 

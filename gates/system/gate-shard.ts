@@ -24,7 +24,7 @@ import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { SystemSubject } from './system-subject.ts';
 import { TestMessage, testHost, textOf } from './test-host.ts';
 import type { GateTerms } from '../loop/gate-loop.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 
 /**
@@ -40,7 +40,7 @@ export async function runGateShard(
 ): Promise<string | null> {
   const checked = part.number === 1 ? await subject.recheck?.() : undefined;
   const ofFix =
-    typeof checked === 'string' ? [doubt(THE_FIX, 'because its check fails in the first shard')] : [];
+    typeof checked === 'string' ? [gap(THE_FIX, 'because its check fails in the first shard')] : [];
   const doubts = [...subject.doubts, ...(typeof checked === 'object' ? fixDoubts(checked) : ofFix)];
   // The check of a fix replaces the obligations of a regression test.
   const replaced = terms.isSingleRun &&

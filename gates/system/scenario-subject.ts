@@ -8,7 +8,7 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { withTestedSuspicions } from '../../runner/run/control-run.ts';
+import { withTestedSuspicions } from '../../platform/programs/control-run.ts';
 import { decidingOutcome } from '../../runner/run/without-faults.ts';
 import type { Outcome, PreparedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import { checkFix } from '../../runner/fix/check-fix.ts';

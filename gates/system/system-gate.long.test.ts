@@ -140,7 +140,7 @@ describe('a gate over a system', () => {
         sending(() => 0, false),
         { runs: 3 },
       ),
-    ).toMatch(/^VACUOUS .*: 3 runs, [^]* never exercised:\n +requests-delivered: A workload request reaches/);
+    ).toMatch(/^VACUOUS .*: 3 runs, [^]* never exercised, but is required: A\s+workload\s+request\s+reaches/);
   });
 
   it('moves the files of an older failure aside', async () => {

@@ -1,7 +1,7 @@
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { FaultPlan, ObligationResult, RunResult, SystemInput } from '../../sim/index.ts';
+import type { FaultPlan, Claim, RunResult, SystemInput } from '../../sim/index.ts';
 import type { GateSubject } from '../loop/subject.ts';
 import type { TestLocation } from '../test-location.ts';
 
@@ -23,7 +23,7 @@ export interface SystemSubject extends GateSubject {
 export interface DrawnInputs {
   readonly inputOf: (seed: Seed) => SystemInput;
   /** The reasons to doubt that the arbitrary draws what its author has meant. */
-  readonly doubts: readonly ObligationResult[];
+  readonly doubts: readonly Claim[];
   /** Shrinks what was drawn for a seed that fails, and returns the smallest input that fails in the same way. */
   shrink(seed: Seed, failed: RunResult, limitMs: number | null): Promise<SystemInput>;
 }

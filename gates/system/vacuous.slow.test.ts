@@ -165,7 +165,7 @@ it('a campaign and a run name the request that never succeeded while others did,
       ...seeds,
     );
     expect(sandbox.stdout.replace(/\s+/g, ' ')).toMatch(
-      /INCOMPLETE .* POST http:\/\/server:8080\/seats\/A1 never succeeded: \d+ × 400 \(first: a name is needed\)/,
+      /INCOMPLETE .* POST http:\/\/server:8080\/seats\/A1, which never succeeded: \d+ × 400 \(first: a name is needed\)/,
     );
     expect(sandbox.stdout).not.toContain('GET http://server:8080/seats never');
   }

@@ -60,10 +60,8 @@ export function withAcceptedClaims(
 ): AcceptedSummary | null {
   if (accepted === null) return null;
   const failures = accepted.failures.map((kind) => {
-    const claim = verdict.accepted.find(({ entry }) => entry === kind.failure);
-    return claim === undefined
-      ? kind
-      : { ...kind, runs: Math.max(kind.runs, claim.violated + claim.undecided) };
+    const claim = verdict.accepted.find(({ id }) => id === kind.failure);
+    return claim === undefined ? kind : { ...kind, runs: Math.max(kind.runs, claim.runs ?? 1) };
   });
   return { ...accepted, failures };
 }

@@ -2,26 +2,24 @@ import { expect, it } from 'vitest';
 import { NO_ATTENTION, attentionOf, mergeAttention } from './attention-tally.ts';
 
 it('adds no field for a run without warnings', () => {
-  expect(mergeAttention(NO_ATTENTION, attentionOf(1, []))).toStrictEqual(NO_ATTENTION);
+  expect(mergeAttention(NO_ATTENTION, attentionOf(1))).toStrictEqual(NO_ATTENTION);
 });
 
 it('counts the runs, and keeps the first of the worst examples', () => {
-  const runs = [5, 9, 9, 7].map((length, seed) => {
-    const findings = [length, 99].map((times) => ({ kind: 'slow', text: '', subjects: [], times }));
-    return attentionOf(seed, findings, { outage: { length }, recovery: { length } });
-  });
+  const runs = [5, 9, 9, 7].map((length, seed) =>
+    attentionOf(seed, { outage: { length }, recovery: { length } }),
+  );
   expect(runs.reduce(mergeAttention)).toEqual({
     ...NO_ATTENTION,
     outages: { runs: 4, longest: { length: 9 }, seed: 1 },
     recovery: { length: 9, seed: 1 },
-    remarks: [{ kind: 'slow', text: '', times: 9, runs: 4, firstSeed: 1 }],
   });
 });
 
 it.each(['abcc', 'bcac', 'ccba'])('sorts the kinds %s by frequency and then by name', (names) => {
   const { refused, nonMembers } = [...names]
     .map((name, seed) =>
-      attentionOf(seed, [], {
+      attentionOf(seed, {
         refused: [{ verb: 'join', code: name, times: 2 }],
         nonMembers: [{ status: name, nodes: 3 }],
       }),

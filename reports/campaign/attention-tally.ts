@@ -1,4 +1,4 @@
-import type { Finding, Outage, RunCounts } from '../../sim/index.ts';
+import type { Claim, Outage, RunCounts } from '../../sim/index.ts';
 import type { Recovery } from '../../sim/runs/results/outage.ts';
 import type { Seed } from '../seed.ts';
 
@@ -29,12 +29,6 @@ export interface OutageRuns {
   readonly seed: Seed;
 }
 
-/**
- * All findings of one kind in a campaign, such as `slow-disk`, represented by the first run's finding. If the
- * findings have a count, the first one with the highest count represents them.
- */
-export type RemarkKind = Omit<Finding, 'subjects' | 'atMicros'> & RunOccurrences;
-
 /** The warnings from all runs of a campaign, grouped by kind, the most frequent first. */
 export interface AttentionSummary {
   readonly refused: readonly RefusalKind[];
@@ -44,7 +38,8 @@ export interface AttentionSummary {
   readonly outages?: OutageRuns;
   /** The slowest recovery from a fault in any run, with the seed of that run. */
   readonly recovery?: Recovery & { readonly seed: Seed };
-  readonly remarks?: readonly RemarkKind[];
+  /** The claims that are warnings. Only a summary has them, because a later run may still meet them. */
+  readonly remarks?: readonly Claim[];
 }
 
 /** The summary of a campaign without warnings. */
@@ -53,20 +48,15 @@ export const NO_ATTENTION: AttentionSummary = { refused: [], nonMembers: [] };
 /** Returns the warnings of a single run as a summary that can be merged with others. */
 export function attentionOf(
   firstSeed: Seed,
-  findings: readonly Finding[],
   { refused = [], nonMembers = [], unserved, outage, recovery }: RunCounts = {},
 ): AttentionSummary {
   const once = { runs: 1, firstSeed };
-  const first = mergeByKey(findings, remarkKey, (earlier) => earlier);
   return {
     refused: refused.map((each) => ({ ...each, ...once })),
     nonMembers: nonMembers.map((each) => ({ ...each, ...once })),
     ...(unserved && { unserved: { ...unserved, ...once } }),
     ...(outage && { outages: { runs: 1, longest: outage, seed: firstSeed } }),
     ...(recovery && { recovery: { ...recovery, seed: firstSeed } }),
-    ...(first.length > 0 && {
-      remarks: first.map(({ subjects: _, atMicros: __, ...remark }) => ({ ...remark, ...once })),
-    }),
   };
 }
 
@@ -82,12 +72,10 @@ export function mergeAttention(before: AttentionSummary, next: AttentionSummary)
     () => '',
     (a, b) => (b.length > a.length ? b : a),
   );
-  const remarks = mergeByKey([...(before.remarks ?? []), ...(next.remarks ?? [])], remarkKey, mergeRemarks);
   return {
     ...(unserved && { unserved }),
     ...(outages && { outages }),
     ...(recovery && { recovery }),
-    ...(remarks.length > 0 && { remarks }),
     refused: mergeByKey([...before.refused, ...next.refused], refusalKey, sumOf).sort(
       (a, b) => b.times - a.times || compareKeys(refusalKey(a), refusalKey(b)),
     ),
@@ -123,15 +111,6 @@ function sumOf<T extends RunOccurrences>(before: T, next: T): T {
 function mergeOutages(before: OutageRuns, next: OutageRuns): OutageRuns {
   const longest = next.longest.length > before.longest.length ? next : before;
   return { ...longest, runs: before.runs + next.runs };
-}
-
-function mergeRemarks(before: RemarkKind, next: RemarkKind): RemarkKind {
-  const shown = (next.times ?? 0) > (before.times ?? 0) ? next : before;
-  return { ...shown, runs: before.runs + next.runs };
-}
-
-function remarkKey({ kind, key = '' }: Pick<Finding, 'kind' | 'key'>): string {
-  return `${kind} ${key}`;
 }
 
 function refusalKey({ verb, code }: RefusalKind): string {

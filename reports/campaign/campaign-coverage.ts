@@ -1,7 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { DerivedBound, ExcusedChecks, PropertyKind, PropertyResult } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
-import type { UndecidedCheck } from '../verdict/verdict.ts';
 
 /** How many of its coverage goals (`sometimes` properties and required properties) a campaign has reached. */
 export interface Coverage {
@@ -63,7 +62,7 @@ export interface CampaignProperty {
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
   /** The first of those runs. */
-  readonly firstUndecided?: UndecidedCheck;
+  readonly firstUndecided?: { readonly seed?: Seed; readonly reason: string; readonly remedy?: string };
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: readonly ExcusedChecks[];
   /** By cause: the first seed with such an exempt check. */

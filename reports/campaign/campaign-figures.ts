@@ -1,4 +1,5 @@
-import type { Finding, RunResult } from '../../sim/index.ts';
+import { mergeClaims } from '../../sim/checks/property/claim.ts';
+import type { Claim, RunResult } from '../../sim/index.ts';
 import { addInjected } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
 import { runInjected } from '../checklist/run-checklist.ts';
@@ -45,9 +46,14 @@ const FIGURES = {
   routineRuns: sum(({ isRoutine }) => Number(isRoutine === true)),
   attention: {
     initial: NO_ATTENTION,
-    ofRun: (run) => attentionOf(run.seed, findingsOf(run), run.counts),
+    ofRun: (run) => attentionOf(run.seed, run.counts),
     add: mergeAttention,
   } as Figure<AttentionSummary>,
+  claims: {
+    initial: [],
+    ofRun: claimsOfRun,
+    add: (before, next) => mergeClaims([...before, ...next]),
+  } as Figure<readonly Claim[]>,
   injected: {
     initial: { faults: {} },
     ofRun: runInjected,
@@ -88,13 +94,14 @@ export function addFigures(before: Figures, next: Figures): Figures {
   return mapFigures((figure, name) => figure.add(before[name], next[name]));
 }
 
-/** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
-function findingsOf(run: CountedRun): readonly Finding[] {
-  const { findings = [], result } = run;
+/** Returns a run's claims with its seed. They begin with a warning if the run passed without testing anything. */
+function claimsOfRun(run: CountedRun): readonly Claim[] {
+  const { findings = [], claims = [], result, seed: firstSeed } = run;
   const evidence = evidenceOf(run);
   // A run with few attempts can lose them all to its faults. Only the whole campaign can then be vacuous.
   const [reason] = result.violation === null && !mayBeChance(evidence) ? nothingTested(evidence) : [];
-  if (reason === undefined) return findings;
-  const text = `a run tested nothing: ${reason}`;
-  return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
+  const idle =
+    reason === undefined ? [] : [{ kind: NOTHING_TESTED, text: `a run tested nothing: ${reason}` }];
+  const warnings = findings.map(({ subjects: _, atMicros: __, ...warning }) => warning);
+  return mergeClaims([...idle, ...warnings, ...claims]).map((claim) => ({ ...claim, runs: 1, firstSeed }));
 }

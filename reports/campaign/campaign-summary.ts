@@ -1,4 +1,4 @@
-import type { Measure } from '../../sim/index.ts';
+import type { Claim, Measure } from '../../sim/index.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { Injected } from '../checklist/injected.ts';
 import type { AcceptedSummary } from './accepted-tally.ts';
@@ -34,6 +34,8 @@ export interface CampaignSummary {
   readonly vacuous: readonly string[];
   /** The requests, connections and program starts that the runs attempted, with their outcomes. */
   readonly evidence: Evidence;
+  /** What the runs have claimed and met, including their warnings. */
+  readonly claims: readonly Claim[];
   readonly hash: string;
   readonly events: number;
   readonly virtualMs: number;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { formatPrecondition } from '../verdict/precondition.ts';
 import { isShare, shareOf } from '../../sim/index.ts';
-import type { Measure, ObligationResult, PropertyInfo, Violation } from '../../sim/index.ts';
+import type { Claim, Measure, PropertyInfo, Violation } from '../../sim/index.ts';
 import { checklistOf } from '../checklist/checklist.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
@@ -20,9 +20,8 @@ import { nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
+import { campaignResult, campaignVerdict, withOpenClaims } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
-import { openObligations, withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends CountedRun {
@@ -195,23 +194,27 @@ export class CampaignTally {
     this.failed.add(chain === undefined ? failure : { ...failure, chain });
   }
 
-  /** Records reasons to doubt the result that belong to no run. */
-  addDoubts(obligations: readonly ObligationResult[]): void {
-    this.evidence.add({ obligations });
+  /** Records claims that belong to no run. */
+  addClaims(claims: readonly Claim[]): void {
+    this.figures = addFigures(this.figures, { ...NO_FIGURES, claims });
   }
 
   /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */
   summary(realMs: number, end: CampaignEnd = 'ended'): CampaignSummary {
     const { evidence } = this.evidence;
     const { done, events, virtualMicros, attention, injected, totals, accepted } = this.figures;
-    const { skippedItems, skippedRuns, routineRuns } = this.figures;
-    const extent = { isShard: this.frame.isPart === true, isWhole: done > 1 && this.failed.count === 0 };
-    const open = openObligations(evidence.obligations, extent);
-    const properties = withUnmetObligations(this.byProperty.results(this.frame), open);
+    const { skippedItems, skippedRuns, routineRuns, claims } = this.figures;
+    const { scenario, from, to } = this.frame;
+    const extent = {
+      claims,
+      seeds: { from, to: to ?? Math.max(from, from + done - 1), done },
+      kinds: this.failed.kinds(),
+      ...(this.frame.isPart === true && ({ isShard: true } as const)),
+    };
+    const properties = withOpenClaims(this.byProperty.results(this.frame), extent);
     const isPass = end === 'ended' && this.failed.count === 0;
     const vacuous = isPass ? [...nothingTested(evidence), ...onlyAccepted(accepted, properties)] : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
-    const { scenario, from, to } = this.frame;
     const measures = this.measures();
     const seedsOfMax = this.seedsOfMax();
     const failures = this.failed.all();
@@ -223,21 +226,14 @@ export class CampaignTally {
       seedsOfMax,
       violations,
     });
-    const judged = {
-      seeds: { from, to: to ?? Math.max(from, from + done - 1), done },
-      end,
-      vacuous,
-      evidence,
-      attention: withoutMetObligations(attention, evidence.obligations),
-      properties,
-      kinds: this.failed.kinds(),
-      accepted,
-      ...(this.frame.isPart === true && ({ isShard: true } as const)),
-    };
+    const preconditions = new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)]));
+    const judged = { ...extent, end, vacuous, evidence, properties, preconditions, accepted };
+    const remarks = claims.flatMap(({ isMet, ...claim }) => (isMet === true || claim.severity ? [] : claim));
     return {
       scenario,
       ...substituteOf(this.frame),
       ...judged,
+      attention: { ...attention, ...(remarks.length > 0 && { remarks }) },
       accepted: withAcceptedClaims(accepted, campaignVerdict(judged)),
       ranged: to !== null,
       verdict: campaignResult(judged),
@@ -251,7 +247,6 @@ export class CampaignTally {
       injected,
       totals,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
-      preconditions: new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)])),
       failures,
       failed: this.failed.count,
       measures,

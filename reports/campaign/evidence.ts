@@ -1,5 +1,5 @@
 import { AttemptCounter } from '../../sim/index.ts';
-import type { AttemptKind, Attempts, ObligationResult, ProgramRecord, RunFindings } from '../../sim/index.ts';
+import type { AttemptKind, Attempts, ProgramRecord, RunFindings } from '../../sim/index.ts';
 
 /** The starts and exits of one node's program, summed over all runs. */
 export interface ProgramEvidence extends ProgramRecord {
@@ -17,43 +17,30 @@ export interface Evidence {
   /** The attempts by kind. A kind that was never attempted has no entry. */
   readonly attempts: readonly Attempts[];
   readonly programs: readonly ProgramEvidence[];
-  /** Each obligation, and whether some run has met it. Absent if there are none. */
-  readonly obligations?: readonly ObligationResult[];
 }
 
+const RUN_FIELDS = [
+  'attempts',
+  'programs',
+  'claims',
+  'findings',
+  'counts',
+  'service',
+  'isRoutine',
+  'latency',
+  'duration',
+  'features',
+  'initialMembers',
+] as const;
+
 /** The observer's findings about one run that a campaign needs, as plain data. */
-export type RunEvidence = Pick<
-  RunFindings,
-  | 'attempts'
-  | 'programs'
-  | 'obligations'
-  | 'findings'
-  | 'counts'
-  | 'service'
-  | 'isRoutine'
-  | 'latency'
-  | 'duration'
-  | 'features'
-  | 'initialMembers'
->;
+export type RunEvidence = Pick<RunFindings, (typeof RUN_FIELDS)[number]>;
 
 /** Copies only the {@link RunEvidence} fields of an object, omitting those that are not set. */
 export function evidenceIn(run: RunEvidence): RunEvidence {
-  const { attempts, programs, findings, counts, service, isRoutine, latency, duration } = run;
-  const { features, initialMembers, obligations } = run;
-  return {
-    ...(attempts && { attempts }),
-    ...(programs && { programs }),
-    ...(obligations && { obligations }),
-    ...(findings && { findings }),
-    ...(counts && { counts }),
-    ...(service && { service }),
-    ...(isRoutine && { isRoutine }),
-    ...(latency && { latency }),
-    ...(duration !== undefined && { duration }),
-    ...(features && { features }),
-    ...(initialMembers !== undefined && { initialMembers }),
-  };
+  return Object.fromEntries(
+    RUN_FIELDS.flatMap((name) => (run[name] === undefined ? [] : [[name, run[name]]])),
+  );
 }
 
 /** Returns the evidence as fields of a JSON document, omitting empty lists. */
@@ -80,12 +67,10 @@ function endsAtEachStart({ starts, ends, lastError }: ProgramRecord): boolean {
 export class EvidenceTally {
   private readonly attempts = new Map<AttemptKind, AttemptCounter>();
   private readonly programs = new Map<string, ProgramEvidence>();
-  private readonly obligations = new Map<string, ObligationResult>();
 
   /** Counts the next run. */
-  add({ attempts = [], programs = [], obligations = [] }: RunEvidence): void {
+  add({ attempts = [], programs = [] }: RunEvidence): void {
     this.append({
-      obligations,
       attempts,
       programs: programs.map((program) => ({
         ...program,
@@ -96,14 +81,7 @@ export class EvidenceTally {
   }
 
   /** Merges the evidence of the next runs, which another tally has accumulated. */
-  append({ attempts, programs, obligations = [] }: Evidence): void {
-    for (const each of obligations) {
-      // One subject can have several doubts.
-      const key = each.isFinal === true ? `${each.id}, ${each.reason}` : each.id;
-      const first = this.obligations.get(key) ?? each;
-      const worst = each.isFailure === true && first.isFailure !== true ? each : first;
-      this.obligations.set(key, { ...worst, isMet: first.isMet || each.isMet });
-    }
+  append({ attempts, programs }: Evidence): void {
     for (const each of attempts) {
       const counter = this.attempts.getOrInsertComputed(each.kind, () => new AttemptCounter(each.kind));
       counter.add(each);
@@ -127,7 +105,6 @@ export class EvidenceTally {
     return {
       attempts: [...this.attempts.values()].flatMap(({ attempts }) => attempts ?? []),
       programs: [...this.programs.values()],
-      ...(this.obligations.size > 0 && { obligations: [...this.obligations.values()] }),
     };
   }
 }

@@ -12,6 +12,9 @@ const MIN_ATTEMPTS = 20;
 /** The maximum number of failure reasons that are named. */
 const MAX_REASONS = 3;
 
+/** Response bodies that add no information to the status code. */
+const EMPTY_BODIES: ReadonlySet<string> = new Set(['', '""', '{}', '[]', 'null']);
+
 /** The kind of the finding for a single run that tested nothing, in a campaign whose other runs did. */
 export const NOTHING_TESTED = 'nothing-tested';
 
@@ -41,7 +44,12 @@ export function nothingTested({ attempts, programs }: Evidence): readonly string
   const luck = mayBeChance({ attempts, programs })
     ? ['few attempts, so this may be chance: try more seeds']
     : [];
-  return [formatAttempts(first), ...ended, ...loopbackHints(alwaysFailed), ...luck];
+  return [
+    `${NONE[first.kind](first.tried)}: ${formatFailures(first.failures)}`,
+    ...ended,
+    ...loopbackHints(alwaysFailed),
+    ...luck,
+  ];
 }
 
 /**
@@ -83,15 +91,14 @@ export function neverRuns({ runs, endedRuns }: ProgramEvidence): boolean {
   return endedRuns === runs;
 }
 
-function formatAttempts({ kind, tried, failures }: Attempts): string {
-  const reasons = failures
-    .slice(0, MAX_REASONS)
-    .map(
-      ({ reason, first, times }, i) =>
-        `${count(times)} × ${reason}${i > 0 || first === reason ? '' : ` (${times > 1 ? 'first: ' : ''}${first})`}`,
-    );
+/** Counts the most frequent reasons for which attempts have failed, with one example. */
+export function formatFailures(failures: Attempts['failures']): string {
+  const reasons = failures.slice(0, MAX_REASONS).map(({ reason, first, times }, i) => {
+    const isPlain = i > 0 || first === reason || EMPTY_BODIES.has(first);
+    return `${count(times)} × ${reason}${isPlain ? '' : ` (${times > 1 ? 'first: ' : ''}${first})`}`;
+  });
   const more = failures.length - reasons.length;
-  return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${formatCount(more, 'other reason')}` : ''}`;
+  return `${reasons.join(', ')}${more > 0 ? ` and ${formatCount(more, 'other reason')}` : ''}`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { RunResult } from '../../sim/index.ts';
 import type { RunReport } from '../run/run-report.ts';
-import { openObligations } from '../campaign/obligation-effects.ts';
+import { openClaims } from '../verdict/campaign-verdict.ts';
 import { checklistOf } from './checklist.ts';
 import type { Checklist } from './checklist.ts';
 import type { Injected } from './injected.ts';
@@ -14,18 +14,18 @@ type Part<Field extends keyof RunReport, Result extends keyof RunResult> = Pick<
 export function runChecklist({
   properties,
   result,
-  obligations,
-}: Part<'properties' | 'obligations', 'violation' | 'properties' | 'measures'>): Checklist {
+  claims = [],
+}: Part<'properties' | 'claims', 'violation' | 'properties' | 'measures'>): Checklist {
   const violations = result.violation === null ? [] : [result.violation];
   // A seed can generate nodes that some of the selected properties do not apply to.
   const checked = new Set(result.properties.map(({ id }) => id));
   const inapplicable = properties
     .filter(({ id }) => !checked.has(id))
     .map(({ id, kind }) => ({ id, kind, status: 'not-exercised', exercised: 0 }) as const);
-  const open = openObligations(obligations, { isShard: false, isWhole: false });
+  const open = openClaims({ claims, seeds: { done: 1 }, kinds: violations });
   const results = result.properties.map((each) => {
     const unmet = open.find(({ property }) => property === each.id);
-    return unmet === undefined ? each : { ...each, undecided: unmet.reason };
+    return unmet === undefined ? each : { ...each, undecided: unmet.text };
   });
   return checklistOf({
     infos: properties,

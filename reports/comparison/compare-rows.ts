@@ -4,7 +4,7 @@ import type { ComparedMeasure, Comparison, ComparisonRow } from './comparison.ts
 import { isInvalid } from './recommended-rows.ts';
 import { OUTAGE } from './row-tally.ts';
 import type { RowTally } from './row-tally.ts';
-import { verdictOf } from '../verdict/verdict.ts';
+import { claimsOf, verdictOf } from '../verdict/verdict.ts';
 
 /** The max number of measures that are compared if a system names none. `--json` has all. */
 const MAX_UNNAMED = 5;
@@ -48,18 +48,11 @@ function overallVerdict(
   );
   const has = (wanted: ComparisonRow['verdict']): boolean => rows.some(({ verdict }) => verdict === wanted);
   const isAnswered = has('passed') || has('incomplete');
-  const { outcome } = verdictOf({
-    claims: rows.map(({ values, verdict, runs }) => ({
-      id: values.join(),
-      held: verdict === 'passed' ? runs : 0,
-      violated: Number(verdict === 'violated'),
-      undecided: Number(verdict === 'incomplete' || verdict === 'vacuous'),
-      isRequired: false,
-    })),
-    untested: isAnswered ? [] : ['no value has passed'],
-    isCutShort: false,
-    isSample: false,
-  });
+  const { outcome } = verdictOf([
+    ...claimsOf('failure', has('violated') ? ['some values'] : []),
+    ...claimsOf('untested', isAnswered ? [] : ['all values']),
+    ...claimsOf('gap', has('incomplete') || has('vacuous') ? ['some values'] : []),
+  ]);
   return outcome === 'vacuous' && has('missed') ? 'missed' : outcome;
 }
 

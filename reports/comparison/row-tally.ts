@@ -1,17 +1,16 @@
+import { claimsOf } from '../verdict/verdict.ts';
 import { isLowerLimit, isObjective, limitsOf, meets, statisticOf } from '../../sim/index.ts';
-import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
+import type { Claim, MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
 import { LIMITED_STATISTICS } from '../../sim/checks/service/measure-objectives.ts';
 import { acceptedProperty } from '../../sim/checks/property/accepted-failure.ts';
 import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
-import type { Claim } from '../verdict/verdict.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
 import type { Seed } from '../seed.ts';
-import { campaignEvidence } from '../verdict/campaign-verdict.ts';
-import { formatObserved, formatUndecided } from '../verdict/verdict-texts.ts';
-import { verdictOf } from '../verdict/verdict.ts';
+import { campaignVerdict } from '../verdict/campaign-verdict.ts';
+import { formatClaims } from '../verdict/verdict-texts.ts';
 
 /** The name under which a run's longest outage is compared, as if it were a measure. */
 export const OUTAGE = 'longestOutageMs';
@@ -81,17 +80,14 @@ export class RowTally {
     const summary = this.campaign.summary(0);
     const { measures, hash, seeds, attention, isRoutine } = summary;
     const { missed, violated, failure, objectives } = this;
-    const evidence = campaignEvidence(summary);
     // A scenario requires what it exercises as written, and other values may never get there. With objectives, the
     // question is only whether those were tested.
-    const claims = evidence.claims.map((claim) =>
-      objectives.size === 0
-        ? claim
-        : { ...claim, isRequired: objectives.has(claim.id) && claim.violated === 0 },
+    const properties = summary.properties.map((each) =>
+      objectives.size === 0 ? each : { ...each, required: objectives.has(each.id) },
     );
-    const verdict = verdictOf({ ...evidence, claims: [...claims, ...this.acceptedMisses(summary.accepted)] });
+    const claims = [...summary.claims, ...this.acceptedMisses(summary.accepted)];
+    const verdict = campaignVerdict({ ...summary, properties, claims });
     const { outcome } = verdict;
-    const idle = summary.properties.filter(({ required, runs }) => required && runs === 0);
     const measured = summary.properties.filter(({ id }) => objectives.has(id)).map(({ runs }) => runs);
     return {
       ...this.known,
@@ -106,16 +102,8 @@ export class RowTally {
       missed,
       violated,
       ...(failure && { failure }),
-      undecided: [...formatObserved(verdict), ...formatUndecided(verdict)],
-      untested:
-        outcome === 'violated'
-          ? []
-          : [
-              ...idle.map(
-                ({ id, undecidedRuns }) => `${id} was never ${undecidedRuns ? 'decided' : 'exercised'}`,
-              ),
-              ...summary.vacuous,
-            ],
+      undecided: [...formatClaims(verdict.observed), ...formatClaims(verdict.undecided)],
+      untested: campaignVerdict(summary).untested.map(({ text }) => text),
       cells: columns.map((column) => this.cellOf(column)),
       attention,
       isRoutine,
@@ -129,14 +117,9 @@ export class RowTally {
   private acceptedMisses(accepted: AcceptedSummary | null): readonly Claim[] {
     return (accepted?.failures ?? [])
       .filter((kind) => kind.runs > 0 && this.objectives.has(acceptedProperty(kind)))
-      .map((kind) => ({
-        id: acceptedProperty(kind),
-        held: 0,
-        violated: 0,
-        undecided: kind.runs,
-        isRequired: false,
-        example: { reason: 'which was missed as an accepted failure' },
-      }));
+      .flatMap((kind) =>
+        claimsOf('gap', [`${acceptedProperty(kind)}, which was missed as an accepted failure`]),
+      );
   }
 
   private cellOf(column: ComparedMeasure): ComparisonCell {

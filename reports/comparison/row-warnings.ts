@@ -1,6 +1,6 @@
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
-import { UNDECIDED, UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
+import { UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import { formatRows, formatValues } from './comparison-texts.ts';
 import type { Comparison, ComparisonRow } from './comparison.ts';
@@ -48,7 +48,7 @@ function warningsOf(row: ComparisonRow): readonly RowWarning[] {
   const { refused, nonMembers, remarks = [] } = row.attention;
   const ofRuns = [
     ...remarks
-      .filter(({ kind }) => kind !== UNDECIDED && kind !== UNUSED_CONFIGURATION)
+      .filter(({ kind }) => kind !== UNUSED_CONFIGURATION)
       .map((each) => ({ ...each, key: `${each.kind} ${each.key ?? ''}` })),
     ...nonMembers.map((each) => {
       const text = `a node ${each.status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined'}`;
@@ -65,7 +65,8 @@ function warningsOf(row: ComparisonRow): readonly RowWarning[] {
   return [
     ...row.advice.warnings.map((text) => ({ row, key: text, text, evidence: '' })),
     ...[...accepted, ...ofRuns].map((each) => {
-      const runs = each.runs > 1 ? `${formatCount(each.runs, 'run')}, e.g. ` : '';
+      const { runs: times = 1 } = each;
+      const runs = times > 1 ? `${formatCount(times, 'run')}, e.g. ` : '';
       return { ...each, row, evidence: `${runs}seed ${String(each.firstSeed)}` };
     }),
   ];

@@ -2,7 +2,7 @@ import { formatCount } from '../../sim/format/text/number-format.ts';
 import { facts } from '../terminal/columns.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { outcomeLabel } from '../verdict/verdict-texts.ts';
-import { resultOf, verdictOf } from '../verdict/verdict.ts';
+import { resultOf, claimsOf, verdictOf } from '../verdict/verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { missedLines } from './coverage-report.ts';
 import type { ListedPoint } from './coverage-summary.ts';
@@ -27,21 +27,11 @@ export interface ChangeSummary {
 }
 
 /** Returns the verdict on a change. A changed branch that has not run leaves it undecided. */
-export function changeVerdict({ change, files, runs, missed }: ChangeSummary): Verdict {
-  return verdictOf({
-    claims: [
-      {
-        id: 'change',
-        held: runs.stored + runs.seeds,
-        violated: 0,
-        undecided: missed.length,
-        isRequired: true,
-      },
-    ],
-    untested: files === 0 ? [`${change} has no changed line of code`] : [],
-    isCutShort: false,
-    isSample: false,
-  });
+export function changeVerdict({ files, runs, missed }: ChangeSummary): Verdict {
+  return verdictOf([
+    ...claimsOf('untested', files === 0 || runs.stored + runs.seeds === 0 ? ['the change'] : []),
+    ...claimsOf('gap', missed.length > 0 ? ['some changed branches'] : []),
+  ]);
 }
 
 /** Returns the document of `--changed --json`. */

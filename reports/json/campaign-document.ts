@@ -1,11 +1,7 @@
+import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
+import type { Claim } from '../../sim/checks/property/claim.ts';
 import type { Attempts, Measure, PropertyKind, PropertyResult } from '../../sim/index.ts';
-import type {
-  NonMemberKind,
-  OutageRuns,
-  RefusalKind,
-  RemarkKind,
-  UnservedRuns,
-} from '../campaign/attention-tally.ts';
+import type { NonMemberKind, OutageRuns, RefusalKind, UnservedRuns } from '../campaign/attention-tally.ts';
 import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
@@ -23,7 +19,7 @@ import type { OutageDocument, RecoveryDocument } from './service-document.ts';
 import { totalsFields } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
 import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
-import type { Outcome, UndecidedCheck } from '../verdict/verdict.ts';
+import type { Outcome } from '../verdict/verdict.ts';
 import { claimFields } from '../verdict/verdict-texts.ts';
 import type { ClaimFields } from '../verdict/verdict-texts.ts';
 
@@ -89,7 +85,7 @@ export interface CampaignDocument extends Partial<RunTotals>, ClaimFields {
    * Other findings that operators would notice, by kind. Each has the text of the first run, or of the run
    * with the highest `times`. Absent if there are none.
    */
-  readonly remarks?: readonly RemarkKind[];
+  readonly remarks?: readonly Claim[];
   /** Sentences that explain why the campaign tested nothing. Absent if it tested something. */
   readonly vacuous?: readonly string[];
   /**
@@ -122,7 +118,7 @@ export interface CampaignPropertyDocument {
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
   /** The first of those runs. */
-  readonly firstUndecided?: UndecidedCheck;
+  readonly firstUndecided?: CampaignProperty['firstUndecided'];
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: NonNullable<PropertyResult['excused']>;
 }

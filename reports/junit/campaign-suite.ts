@@ -15,7 +15,6 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
-import { formatUndecided } from '../verdict/verdict-texts.ts';
 import { completedOutcome } from './verdict-case.ts';
 
 /** The maximum number of failure kinds that are described for each property, each by its first seed. */
@@ -69,9 +68,11 @@ function completedCase(summary: CampaignSummary, requiresComplete: boolean): Jun
     const text = 'These results cover only the seeds before that.';
     return { name: COMPLETED, realMs, outcome: { kind: 'error', type: end, message, text } };
   }
-  const verdict = campaignVerdict(summary);
-  const text = [...vacuous, ...formatUndecided(verdict)].join('\n');
-  return { name: COMPLETED, realMs, outcome: completedOutcome(verdict, requiresComplete, { message, text }) };
+  return {
+    name: COMPLETED,
+    realMs,
+    outcome: completedOutcome(campaignVerdict(summary), requiresComplete, message),
+  };
 }
 
 function outcomeOf(

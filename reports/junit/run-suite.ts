@@ -12,7 +12,6 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { acceptedInRun, runResult, runVerdict } from '../verdict/run-verdict.ts';
-import { formatUndecided, formatUnexercised } from '../verdict/verdict-texts.ts';
 import { completedOutcome } from './verdict-case.ts';
 
 /**
@@ -35,10 +34,7 @@ export function runSuite(
   const { scenario, seed, result, realMs, rerun, files, mutant } = report;
   const { violation } = result;
   const verdict = runVerdict(report);
-  const texts = {
-    message: verdictLine(report, plainPaint),
-    text: [...formatUnexercised(verdict, report.properties), ...formatUndecided(verdict)].join('\n'),
-  };
+  const message = verdictLine(report, plainPaint);
   const known = result.properties.some(({ id }) => id === violation?.property);
   return {
     name: runSuiteName(scenario, seed),
@@ -53,7 +49,7 @@ export function runSuite(
       ...(files.trace === undefined ? [] : [['trace', files.trace] as const]),
     ],
     cases: [
-      { name: COMPLETED, realMs, outcome: completedOutcome(verdict, requiresComplete, texts) },
+      { name: COMPLETED, realMs, outcome: completedOutcome(verdict, requiresComplete, message) },
       ...result.properties.map((property): JunitCase => {
         return { name: property.id, realMs: 0, outcome: outcomeOf(property, report, context) };
       }),

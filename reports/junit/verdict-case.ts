@@ -1,4 +1,4 @@
-import { formatObserved } from '../verdict/verdict-texts.ts';
+import { formatBlocking } from '../verdict/verdict-texts.ts';
 import { resultOf } from '../verdict/verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import type { JunitOutcome } from './junit-suite.ts';
@@ -10,10 +10,10 @@ import type { JunitOutcome } from './junit-suite.ts';
 export function completedOutcome(
   verdict: Verdict,
   requiresComplete: boolean,
-  { message, text }: { readonly message: string; readonly text: string },
+  message: string,
+  text = formatBlocking(verdict).join('\n'),
 ): JunitOutcome {
-  if (verdict.observed.length > 0)
-    return { kind: 'failure', type: 'observed', message, text: formatObserved(verdict).join('\n') };
+  if (verdict.observed.length > 0) return { kind: 'failure', type: 'observed', message, text };
   if (verdict.isComplete) return { kind: 'held' };
   const result = resultOf(verdict, requiresComplete);
   return result === 'passed' || result === 'violated'

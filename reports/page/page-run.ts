@@ -10,7 +10,6 @@ import { crossOf } from '../checklist/checklist.ts';
 import { formatInjected, formatPhases } from '../checklist/injected.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { runClientLines } from '../terminal/client-lines.ts';
-import { evidenceOf } from '../campaign/evidence.ts';
 import { unwrapped } from '../terminal/columns.ts';
 import { responseLines } from '../terminal/response-lines.ts';
 import { formatSize } from '../terminal/run-tables.ts';
@@ -23,12 +22,7 @@ import { cluesOf } from './page-evidence.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
-import {
-  formatObserved,
-  formatUndecided,
-  formatUnexercised,
-  withoutClaimed,
-} from '../verdict/verdict-texts.ts';
+import { formatBlocking, withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
 export interface PagedRun extends Pick<
@@ -85,16 +79,14 @@ export function pageRunOf(
   const facts = {
     nodes: formatSize(report),
     time: (injected && formatPhases(injected)) ?? '',
-    responses: unwrapped(responseLines(result.measures, evidenceOf(report))).join('; '),
+    responses: unwrapped(responseLines(result.measures)).join('; '),
     ...Object.fromEntries(Object.entries(ownFacts).map(([label, lines]) => [label, lines.flat().join('; ')])),
   };
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
   const verdict = runVerdict(report);
   const findings: readonly NonNullable<PageRun['findings']>[number][] = [
-    ...formatObserved(verdict).map((text) => ({ text })),
-    ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
-    ...formatUnexercised(verdict, report.properties).map((text) => ({ text })),
+    ...formatBlocking(verdict).map((text) => ({ text })),
     ...withoutClaimed([...summary, ...mostUsefulFirst(others)], verdict),
   ];
   const exemptions = exemptionsOf(result.properties).map((each) => ({

@@ -3,7 +3,7 @@ import type { FailureContext } from '../failure/failure-timeline.ts';
 import { runDocument } from '../json/run-document.ts';
 import type { RunReport } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
-import { verdictOf } from '../verdict/verdict.ts';
+import { claimsOf, verdictOf } from '../verdict/verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
 /** The reason why a search stopped. `depth` means that it checked every path up to the requested length. */
@@ -109,20 +109,10 @@ export function searchDocument(report: SearchReport): object {
 /** The verdict of a search. It is vacuous if an invariant had nothing to check, and incomplete if orders or properties are left. */
 export function searchVerdict({ progress, failedSeed, ending, unchecked }: SearchReport): Verdict {
   const isViolated = progress.found !== null || failedSeed !== null;
-  const orders = {
-    id: 'every order',
-    held: Number(ending === 'complete'),
-    violated: Number(isViolated),
-    undecided: Number(!isViolated && ending !== 'complete'),
-    isRequired: false,
-  };
-  return verdictOf({
-    claims: [
-      orders,
-      ...unchecked.map((id) => ({ id, held: 0, violated: 0, undecided: 1, isRequired: false })),
-    ],
-    untested: progress.neverExercised.map((id) => `${id} had nothing to check`),
-    isCutShort: ending === 'interrupted',
-    isSample: false,
-  });
+  const claims = [
+    ...claimsOf('failure', isViolated ? ['an order'] : []),
+    ...claimsOf('untested', progress.neverExercised),
+    ...claimsOf('gap', isViolated || ending === 'complete' ? unchecked : ['some orders', ...unchecked]),
+  ];
+  return verdictOf(claims, { isCutShort: ending === 'interrupted' });
 }

@@ -122,7 +122,7 @@ export function attentionTable(
 export function remarkList({ remarks = [] }: AttentionSummary, paint: Paint): string[] {
   if (remarks.length === 0) return [];
   const entries = remarks.map(
-    (remark) => [`${formatCount(remark.runs, 'run')}, e.g. seed ${remark.firstSeed}`, remark] as const,
+    (remark) => [`${formatCount(remark.runs ?? 1, 'run')}, e.g. seed ${remark.firstSeed}`, remark] as const,
   );
   return ['', ...sectionLines({ title: 'Findings', inShort: '', entries }, paint)];
 }

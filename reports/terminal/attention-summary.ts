@@ -1,3 +1,4 @@
+import { formatClaim } from '../verdict/verdict-texts.ts';
 import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Finding } from '../../sim/index.ts';
@@ -66,10 +67,7 @@ export function campaignAttentionLines(attention: AttentionSummary): string[] {
 /** Describes all warnings of a campaign. */
 export function campaignWarnings({ refused, nonMembers, remarks = [] }: AttentionSummary): readonly Entry[] {
   const texts = [
-    ...remarks.map(({ text, runs, firstSeed, remedy: hint }) => {
-      const what = `${text} (${runs > 1 ? `${formatCount(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
-      return hint === undefined ? what : { what, details: [`→ ${hint}`] };
-    }),
+    ...remarks.map((each) => ({ what: formatClaim(each), details: each.remedy ? [`→ ${each.remedy}`] : [] })),
     ...nonMembers.map(({ status, nodes, firstSeed }) => {
       const what = status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined';
       return `${count(nodes)} × a node ${what} (first: seed ${firstSeed})`;

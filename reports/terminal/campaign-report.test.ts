@@ -151,7 +151,7 @@ describe('the sections of the report', () => {
     ['broken-off', 'ABORTED', '– log-truncated never 0'],
   ] as const)('marks a required state only at the end (%s)', (end, label, row) => {
     const summary = { ...sampleCampaign('.', ['log-truncated']), end };
-    expect(linesOf(summary, /chaos|log-truncated /)).toEqual([expect.stringContaining(label), row]);
+    expect(linesOf(summary, /chaos|log-truncated +never/)).toEqual([expect.stringContaining(label), row]);
   });
 
   it('has no heading without rows', () => {

@@ -10,9 +10,8 @@ import { wrapAtCommas, columns, facts } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import type { Paint } from './paint.ts';
-import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
+import { capitalize, count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
-import { untestedLines } from './summary-facts.ts';
 import { shrunkLine } from './shrunk-tables.ts';
 import { formatSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
@@ -20,8 +19,7 @@ import { scenarioTitle } from '../text/scenario-title.ts';
 import { formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { inlineText } from '../text/inline-text.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
-import type { Claim } from '../verdict/verdict.ts';
-import { formatEntries, formatObserved, formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
+import { blockingGroups, outcomeLabel } from '../verdict/verdict-texts.ts';
 import { formatMissedFeatures } from '../text/totals.ts';
 
 /** The maximum number of failures that are listed for each kind. */
@@ -40,9 +38,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...coverageTable(summary, paint),
     ...featureLines(summary),
     ...untilReachedLines(summary, paint),
-    ...vacuousTables(summary),
     ...claimTables(summary),
-    ...acceptedTable(summary),
     ...failureLists(summary, rerun, paint),
     ...requestTable(summary.evidence, paint),
     ...measureTable(summary.measures, paint, summary.seedsOfMax),
@@ -59,38 +55,14 @@ function featureLines({ totals }: CampaignSummary): string[] {
   return features === null ? [] : ['', ...wrapAtCommas(`Features: ${features}`)];
 }
 
-/** Explains why a campaign without violations is vacuous. */
-function vacuousTables(summary: CampaignSummary): string[] {
-  const { vacuous, preconditions } = summary;
-  const { lacksEvidence, unproven } = campaignVerdict(summary);
-  if (!lacksEvidence) return [];
-  const idle = unproven.filter(({ undecided }) => undecided === 0);
-  return [
-    ...untestedLines(vacuous),
-    ...(idle.length === 0 ? [] : ['', 'Required, but never exercised:']),
-    ...idle.map(({ id }) => `  ${id}: ${inlineText(preconditions.get(id) ?? '')}`),
-  ];
-}
-
+/** Formats what counts against the result, and what would without the entries of `accept`. */
 function claimTables(summary: CampaignSummary): string[] {
-  const verdict = campaignVerdict(summary);
-  const table = (title: string, texts: readonly string[], claims: readonly Claim[]): string[] =>
-    texts.length === 0
-      ? []
-      : [
-          '',
-          title,
-          ...[...texts.map((text) => inlineText(text)), ...formatEntries(claims)].map((text) => `  ${text}`),
-        ];
-  return [
-    ...table('Observed:', formatObserved(verdict), verdict.observed),
-    ...table('Undecided:', formatUndecided(verdict), verdict.undecided),
-  ];
-}
-
-function acceptedTable(summary: CampaignSummary): string[] {
   const texts = [...formatAccepted(summary.accepted), ...formatAbsent(summary)];
-  return texts.length === 0 ? [] : ['', 'Accepted:', ...texts.map((text) => `  ${inlineText(text)}`)];
+  const groups = [...blockingGroups(campaignVerdict(summary)), { label: 'accepted', texts, entries: [] }];
+  return groups.flatMap((group) => {
+    const lines = [...group.texts.map((text) => inlineText(text)), ...group.entries];
+    return lines.length === 0 ? [] : ['', `${capitalize(group.label)}:`, ...lines.map((line) => `  ${line}`)];
+  });
 }
 
 /** Reports the scenario's faults and requests that had to be skipped. */

@@ -55,15 +55,19 @@ describe('the summary of a campaign', () => {
     const text = linesOf(summaryOf(() => false, ['leader-returns']))
       .join(' ')
       .replace(/\s+/g, ' ');
-    expect(text).toMatch(/^VACUOUS .* required, but never exercised: leader-returns: Once a majority works/);
+    expect(text).toMatch(
+      /^VACUOUS .* leader-returns was never exercised, but is required: Once a majority works/,
+    );
   });
 
   it('names the settings that exempt a required property', () => {
     const summary = summaryOf(() => false, ['leader-returns']);
     const properties = summary.properties.map((each) => ({ ...each, exemption: 'loss 20 %' }));
-    expect(linesOf({ ...summary, properties }).join('\n')).toContain(
-      'leader-returns: It does not apply with loss 20 %.',
-    );
+    expect(
+      linesOf({ ...summary, properties })
+        .join('\n')
+        .replace(/\s+/g, ' '),
+    ).toContain('but is required: It does not apply with loss 20 %.');
   });
 
   it('does not list unexercised properties after a failure', () => {

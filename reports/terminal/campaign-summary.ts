@@ -28,20 +28,18 @@ import { count, formatCount, duration } from '../../sim/format/text/number-forma
 import { keepLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import {
   SUMMARY_WIDTH,
-  acceptedLines,
   injectedLines,
   listLines,
   missedLines,
+  sentenceLines,
   summaryFacts,
   timeLines,
-  vacuousLines,
 } from './summary-facts.ts';
 import { acceptEntry, formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { blockingRows, splitOpenEnds } from './open-ends.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations } from '../text/totals.ts';
-import { isUndecided } from '../checklist/checklist.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 import { outcomeLabel } from '../verdict/verdict-texts.ts';
 import type { Verdict } from '../verdict/verdict.ts';
@@ -49,9 +47,6 @@ import type { Verdict } from '../verdict/verdict.ts';
 /** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
 const MAX_KINDS = 4;
 const MAX_SEEDS = 5;
-
-/** The maximum number of required properties that are listed with their descriptions. */
-const REQUIRED_NAMED = 3;
 
 /** The max length of the summary of a passing campaign whose faults the seeds have generated. */
 const MAX_ROUTINE_LINES = 20;
@@ -97,33 +92,23 @@ export function verboseCampaignSummary(
 
 /**
  * Formats the summary of a gate without a violation: one line with its runs, faults and checks, and then everything
- * that {@link campaignSummary} says against the result. `more` has warnings about the gate itself.
+ * that {@link campaignSummary} says against the result.
  */
-export function gateSummary(
-  summary: CampaignSummary,
-  verdict: Verdict,
-  paint: Paint,
-  more: readonly string[] = [],
-): string[] {
+export function gateSummary(summary: CampaignSummary, verdict: Verdict, paint: Paint): string[] {
   const total = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
   const figures = [
     formatCount(summary.seeds.done, 'run') + formatAcceptedRuns(summary.accepted),
     formatCount(total(faultsOf(summary.injected?.faults ?? {}).map(([, times]) => times)), 'fault'),
     formatCount(total(summary.properties.filter(isOwnCheck).map(({ exercised }) => exercised)), 'check'),
   ];
-  const warnings = [
-    ...more.flatMap((text) => wrapHanging(text, SUMMARY_WIDTH)),
-    ...campaignAttentionLines(remainingWarnings(summary)),
-  ];
   return [
     `${paint.bold(outcomeLabel(verdict.outcome, paint))}  ${summary.scenario}: ${figures.join(', ')}`,
     ...summaryFacts(
       [
         ...blockingRows(verdict),
-        ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
+        ['accepted', sentenceLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['coverage', missedGoalLines(summary)],
-        [verdict.outcome === 'incomplete' ? 'untested' : 'vacuous', vacuousLines(summary.vacuous)],
-        ['warnings', warnings],
+        ['warnings', campaignAttentionLines(remainingWarnings(summary))],
       ],
       paint.dim,
     ),
@@ -160,7 +145,7 @@ function summaryWith(
     ...summaryFacts(
       [
         ...blockingRows(campaignVerdict(summary)),
-        ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
+        ['accepted', sentenceLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
       ],
       paint.dim,
@@ -170,10 +155,6 @@ function summaryWith(
       [
         ['coverage', [...optional('states', statesLines(summary)), ...missedGoalLines(summary)]],
         ['exempt', optional('exempt', exemptionLines(summary.properties))],
-        [
-          campaignVerdict(summary).outcome === 'incomplete' ? 'untested' : 'vacuous',
-          vacuousLines(summary.vacuous),
-        ],
         ['failed', failedLines(summary, clearest)],
         ['time', optional('time', timeLines(injected))],
         [
@@ -188,7 +169,7 @@ function summaryWith(
             formatDurations(totals.activity, summary.measures, summary.seedsOfMax).flatMap(listLines),
           ),
         ],
-        ['responses', responseLines(summary.measures, summary.evidence)],
+        ['responses', responseLines(summary.measures)],
         ['work', workLines(summary.measures)],
         ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],
@@ -239,31 +220,21 @@ const MIN_RUNS_FOR_RATES = 20;
 /**
  * Lists the coverage goals that were missed or rarely exercised. It lists nothing for an unfinished campaign.
  */
-function missedGoalLines(summary: CampaignSummary): string[] {
-  const { end, untilReached, coverage, properties, preconditions } = summary;
+function missedGoalLines({
+  end,
+  untilReached,
+  coverage,
+  properties,
+  failed,
+  seeds,
+}: CampaignSummary): string[] {
   if (end !== 'ended') return [];
   if (untilReached) return missedLines('not seen', coverage.missing);
   // A violation ends its run before much else can be exercised.
-  if (summary.failed > 0) return [];
-  const idle = properties.filter(({ required, runs }) => required && runs === 0);
-  if (idle.length === 0) return hardlyExercised(summary);
-  const more = idle.length - REQUIRED_NAMED;
-  return [
-    `required, but never ${idle.some(isUndecided) ? 'decided' : 'exercised'}:`,
-    ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id, exemption }) => {
-      const text =
-        exemption === undefined
-          ? (preconditions.get(id) ?? 'There is no such property.')
-          : `It does not apply with ${exemption}.`;
-      return wrapped(`${id}: ${text}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
-    }),
-    ...(more > 0 ? [`  and ${count(more)} more`] : []),
-  ];
-}
-
-function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): string[] {
-  if (done < MIN_RUNS_FOR_RATES) return [];
-  const rare = properties.filter(({ required, runs }) => required && runs < RARE_FRACTION * done);
+  if (failed > 0 || seeds.done < MIN_RUNS_FOR_RATES) return [];
+  const rare = properties.filter(
+    ({ required, runs }) => required && runs > 0 && runs < RARE_FRACTION * seeds.done,
+  );
   const named = rare.map(({ id, runs }) => `${id} in ${formatCount(runs, 'run')}`);
   return missedLines('rarely exercised', named);
 }

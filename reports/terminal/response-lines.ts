@@ -2,9 +2,7 @@ import { isShare } from '../../sim/index.ts';
 import type { Measure } from '../../sim/index.ts';
 import { ENDED_CLIENT, NOT_MADE, RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
-import type { Evidence } from '../campaign/evidence.ts';
-import { describeNeverSucceeded } from '../campaign/never-succeeded.ts';
-import { wrapAtCommas, wrapHanging } from './columns.ts';
+import { wrapAtCommas } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 
 /** The labels of the kinds whose names, which are part of the JSON output, do not explain themselves. */
@@ -14,10 +12,9 @@ const LABELS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Formats the counts of responses by status, the most frequent first, and names the requests that never
- * succeeded. If every response is a 404, a passing run proves little.
+ * Formats the counts of responses by status, the most frequent first. If every response is a 404, a passing run proves little.
  */
-export function responseLines(measures: Readonly<Record<string, Measure>>, evidence: Evidence): string[] {
+export function responseLines(measures: Readonly<Record<string, Measure>>): string[] {
   const kinds = Object.keys(measures)
     .sort()
     .flatMap((name) => {
@@ -26,12 +23,6 @@ export function responseLines(measures: Readonly<Record<string, Measure>>, evide
       return [{ kind: name.slice(RESPONSE_MEASURE_PREFIX.length), times: measure.n }];
     })
     .sort((a, b) => Number(a.kind === NOT_MADE) - Number(b.kind === NOT_MADE) || b.times - a.times);
-  if (kinds.length === 0) return [];
-  return [
-    ...wrapAtCommas(
-      kinds.map(({ kind, times }) => `${count(times)} × ${LABELS.get(kind) ?? kind}`).join(', '),
-      SUMMARY_WIDTH,
-    ),
-    ...describeNeverSucceeded(evidence).flatMap((sentence) => wrapHanging(sentence, SUMMARY_WIDTH)),
-  ];
+  const counts = kinds.map(({ kind, times }) => `${count(times)} × ${LABELS.get(kind) ?? kind}`);
+  return kinds.length === 0 ? [] : wrapAtCommas(counts.join(', '), SUMMARY_WIDTH);
 }

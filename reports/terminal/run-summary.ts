@@ -15,19 +15,18 @@ import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
 import {
   SUMMARY_WIDTH,
-  acceptedLines,
   injectedLines,
   listLines,
+  sentenceLines,
   summaryFacts,
   timeLines,
-  vacuousLines,
 } from './summary-facts.ts';
 import { blockingRows, splitOpenEnds } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations, withRequestsCombined } from '../text/totals.ts';
 import { acceptedInRun, runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
-import { formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
+import { withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
@@ -73,7 +72,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     ...summaryFacts(
       [
         ...blockingRows(verdict),
-        ['accepted', acceptedLines(formatAccepted(accepted))],
+        ['accepted', sentenceLines(formatAccepted(accepted))],
         ['warning', findingLines(openEnds)],
       ],
       paint.dim,
@@ -82,10 +81,6 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   ];
   const before = summaryFacts(
     [
-      [
-        verdict.outcome === 'vacuous' ? 'vacuous' : 'untested',
-        vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict, report.properties)),
-      ],
       ['time', has('time') ? timeLines(injected) : []],
       ['injected', injectedLines(injected)],
       ['happened', has('activity') ? listLines(happened) : []],
@@ -94,7 +89,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
       ),
-      ['responses', responseLines(result.measures, evidence)],
+      ['responses', responseLines(result.measures)],
       ['work', workLines(result.measures)],
     ],
     paint.dim,

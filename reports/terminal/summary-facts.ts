@@ -43,14 +43,9 @@ export function listLines(list: string | null): string[] {
   return list === null ? [] : wrapAtCommas(list, SUMMARY_WIDTH);
 }
 
-/** Formats the descriptions of accepted failures, for a summary. */
-export function acceptedLines(texts: readonly string[]): string[] {
+/** Wraps sentences for a summary. */
+export function sentenceLines(texts: readonly string[]): string[] {
   return texts.flatMap((text) => wrapHanging(inlineText(text), SUMMARY_WIDTH));
-}
-
-/** Formats the reasons why nothing was tested, for a summary. */
-export function vacuousLines(reasons: readonly string[]): string[] {
-  return reasons.flatMap((reason) => wrapHanging(reason, SUMMARY_WIDTH));
 }
 
 /** Formats the reasons why nothing was tested, for the full report. */

@@ -1,7 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Finding, RunResult } from '../../sim/index.ts';
-import { isClaimId } from '../../sim/checks/property/claim-id.ts';
-import { BROAD_ACCEPT } from '../../sim/runs/results/finding.ts';
+import { isClaimId } from '../../sim/checks/property/claim.ts';
 import type { AcceptedKind, AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { seedText } from '../seed.ts';
@@ -27,7 +26,7 @@ export function entryLiteral(signature: string): string {
 export function broadEntries({ accepted = [] }: Pick<RunResult, 'accepted'>): readonly Finding[] {
   return accepted.flatMap(({ failure, narrower = [] }) =>
     narrower.map((signature) => ({
-      kind: BROAD_ACCEPT,
+      kind: 'broad-accept',
       key: signature,
       subjects: [],
       text: `"${signature.startsWith(failure) ? signature.slice(failure.length).trim() : signature}" is only one of the causes that an entry of accept hides`,

@@ -1,60 +1,50 @@
+import { gap, missed } from '../../sim/checks/property/claim.ts';
+import { SERVED_REQUESTS } from '../../sim/checks/property/obligations.ts';
+import type { Claim } from '../../sim/index.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
-import type { Finding } from '../../sim/index.ts';
-import { gapId, obligationId } from '../../sim/checks/property/claim-id.ts';
-import { openObligations } from '../campaign/obligation-effects.ts';
-import { SERVED_REQUESTS } from '../../sim/checks/property/obligations.ts';
-import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
-import type { RemarkKind } from '../campaign/attention-tally.ts';
-import { resultOf, verdictOf } from './verdict.ts';
-import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
 import { neverSucceeded } from '../campaign/never-succeeded.ts';
 import { NOTHING_TESTED, mayBeChance, neverRuns, nothingTested } from '../campaign/nothing-tested.ts';
+import { claimsOf, resultOf, verdictOf } from './verdict.ts';
+import type { Outcome, Verdict } from './verdict.ts';
 
-/** What the verdict of a campaign depends on. */
-export interface JudgedCampaign extends Pick<CampaignSummary, 'properties' | 'vacuous' | 'end' | 'isShard'> {
+/** What the verdict of a campaign depends on. A single run, a replay, a gate and a row of a comparison are campaigns too. */
+export interface JudgedCampaign extends Pick<
+  CampaignSummary,
+  'properties' | 'preconditions' | 'claims' | 'evidence' | 'accepted' | 'vacuous' | 'end' | 'isShard'
+> {
   readonly seeds: { readonly done: number };
-  readonly evidence?: CampaignSummary['evidence'];
-  /** Null or absent if the system has no option `accept`. */
-  readonly accepted?: CampaignSummary['accepted'];
-  readonly kinds: readonly { readonly property: string; readonly failures: number }[];
-  readonly attention?: {
-    readonly remarks?: readonly (Pick<Finding, 'kind' | 'text'> & Partial<RemarkKind>)[];
-  };
+  readonly kinds: readonly { readonly property: string }[];
   /** Whether this is one run, which may test nothing by chance. Default: false. */
   readonly isSingleRun?: boolean;
 }
 
-/** Converts runs to the record of evidence. A single run, a replay, a gate and a row of a comparison are campaigns too. */
-export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
-  const { properties, kinds, vacuous, end, seeds, isShard = false, isSingleRun = false } = campaign;
-  const accept = campaign.accepted?.failures.map(({ failure }) => failure);
-  const claims = [
-    ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
-    ...configurationClaims(campaign.attention?.remarks ?? []),
-    ...properties.map((property) => claimOf(property, campaign)),
-    ...failedStartClaims(campaign),
-    ...obligationClaims(campaign),
-    ...requestClaims(campaign),
-  ];
-  return {
-    claims: accept === undefined ? claims.map(({ entry: _, ...claim }) => claim) : claims,
-    ...(accept && { accept }),
-    untested: seeds.done === 0 ? ['no run was made'] : vacuous,
-    isCutShort: end !== 'ended',
-    isSample: (isShard || isSingleRun) && seeds.done > 0 && !isHopeless(campaign),
-  };
-}
-
-/** Whether the runs have tested nothing too often for chance, so that other seeds would do no better. */
-function isHopeless({ vacuous, evidence }: JudgedCampaign): boolean {
-  if (vacuous.length === 0 || evidence === undefined) return false;
-  return nothingTested(evidence).length > 0 && !mayBeChance(evidence);
-}
-
 /** The verdict of a campaign. */
 export function campaignVerdict(campaign: JudgedCampaign): Verdict {
-  return verdictOf(campaignEvidence(campaign));
+  const { kinds, vacuous, evidence, end, seeds, isShard = false, isSingleRun = false } = campaign;
+  const accept = campaign.accepted?.failures.map(({ failure }) => failure);
+  const [reason, ...details] = seeds.done === 0 ? ['no run was made'] : vacuous;
+  const open = openClaims(campaign).filter(({ key }) => key !== SERVED_REQUESTS || reason === undefined);
+  const nothing = claimsOf('untested', reason === undefined ? [] : [reason]);
+  const claims = [
+    ...claimsOf(
+      'failure',
+      kinds.map(({ property }) => property),
+    ),
+    ...nothing.map((claim) => (details.length === 0 ? claim : { ...claim, remedy: details.join('\n') })),
+    ...campaign.properties.flatMap((property) => propertyClaims(property, campaign)),
+    ...open,
+    ...evidenceClaims(campaign, open),
+  ];
+  // Runs that have tested nothing too often for chance would do no better with other seeds.
+  const isHopeless = reason !== undefined && nothingTested(evidence).length > 0 && !mayBeChance(evidence);
+  // A system without the option `accept` must not be offered entries.
+  return verdictOf(accept ? claims : claims.map(({ id: _, ...claim }) => claim), {
+    ...(accept && { accept }),
+    isCutShort: end !== 'ended',
+    isSample: (isShard || isSingleRun) && seeds.done > 0 && !isHopeless,
+  });
 }
 
 /** The JSON field `verdict` of a campaign. After an interruption, it describes the runs so far. */
@@ -63,96 +53,66 @@ export function campaignResult(campaign: JudgedCampaign, requiresComplete = fals
   return result === 'interrupted' && campaign.seeds.done > 0 && !requiresComplete ? 'passed' : result;
 }
 
-/** A run is given up if one of its programs never starts. If that happens only with some seeds, it looks like a bug. */
-function failedStartClaims({ evidence, attention }: JudgedCampaign): readonly Claim[] {
-  const { firstSeed } = attention?.remarks?.find(({ kind }) => kind === NOTHING_TESTED) ?? {};
-  return (evidence?.programs ?? [])
-    .filter((program) => program.neverStarted !== undefined && !neverRuns(program))
-    .map(({ node, runs, endedRuns }) => ({
-      id: `the start of ${node}`,
-      entry: gapId(`the start of ${node}`),
-      held: runs - endedRuns,
-      violated: 0,
-      undecided: endedRuns,
-      isRequired: false,
-      example: {
-        ...(firstSeed !== undefined && { seed: firstSeed }),
-        reason: 'which was given up before it had succeeded',
-      },
-    }));
+type Extent = Pick<JudgedCampaign, 'claims' | 'seeds' | 'kinds' | 'isShard'>;
+
+/** Returns the claims of the runs that no run has met, and whose scope these runs cover. A failure always counts. */
+export function openClaims({ claims, seeds, kinds, isShard }: Extent): readonly Claim[] {
+  const covers = {
+    seeds: isShard !== true,
+    campaign: isShard !== true && seeds.done > 1 && kinds.length === 0,
+  };
+  return claims.flatMap((claim) => {
+    const { kind, text, severity, scope, isMet } = claim;
+    if (kind === UNUSED_CONFIGURATION) return { ...claim, ...gap('your configuration', `because ${text}`) };
+    if (isMet === true || severity === undefined) return [];
+    return severity === 'failure' || scope === undefined || covers[scope] ? claim : [];
+  });
 }
 
-/** Returns the claims of the requests that never succeeded. They may succeed in another shard, or after a violation is fixed. */
-function requestClaims(campaign: JudgedCampaign): readonly Claim[] {
-  const { evidence, isShard, kinds } = campaign;
-  if (evidence === undefined || isShard === true || kinds.length > 0) return [];
-  // The requests of a declared cluster can also be the subject of an obligation, which says more.
-  const claimed = new Set(obligationClaims(campaign).map(({ id }) => id));
-  return neverSucceeded(evidence)
-    .filter(({ what }) => !claimed.has(what))
-    .map(({ what }) => ({
-      id: what,
-      entry: gapId(what, 'which never succeeded'),
-      held: 0,
-      violated: 0,
-      undecided: 1,
-      isRequired: false,
-      example: {
-        reason: 'which never succeeded',
-        // The name ends with a parenthesis for a call, and for a request that already has this field.
-        ...(!what.endsWith(')') && {
-          remedy: 'If a request is meant to be rejected, give it a field such as `expectedStatus: 404`.',
-        }),
-      },
-    }));
+/** Makes each property undecided that one of the {@link openClaims} is about. */
+export function withOpenClaims(properties: readonly CampaignProperty[], extent: Extent): CampaignProperty[] {
+  const open = openClaims(extent);
+  return properties.map((each) => {
+    const { text: reason, remedy } = open.find(({ property }) => property === each.id) ?? {};
+    if (reason === undefined || each.status !== 'held' || each.undecidedRuns !== undefined) return each;
+    return { ...each, undecidedRuns: each.runs, firstUndecided: { reason, ...(remedy && { remedy }) } };
+  });
 }
 
-/** If an obligation has left the property undecided, the claim of that obligation says so. */
-function claimOf(property: CampaignProperty, { evidence }: JudgedCampaign): Claim {
-  const { id, runs, undecidedRuns = 0, firstUndecided: example, required } = property;
-  const claim = { id, held: runs, violated: 0, undecided: undecidedRuns, isRequired: required };
-  if (example === undefined) return claim;
-  if (evidence?.obligations?.some((each) => each.property === id && each.reason === example.reason) === true)
-    return { ...claim, undecided: 0 };
-  return { ...claim, example, entry: gapId(id, example.reason) };
-}
-
-/** The claim of a property that some runs have violated. */
-function violatedClaim(id: string, runs: number): Claim {
-  return { id, held: 0, violated: runs, undecided: 0, isRequired: false };
-}
-
-/** Returns the undecided claim of a configuration file that some runs have not used, if their findings say so. */
-function configurationClaims(
-  findings: readonly (Pick<Finding, 'kind' | 'text'> & { readonly runs?: number })[],
+function propertyClaims(
+  property: CampaignProperty,
+  { claims, preconditions }: JudgedCampaign,
 ): readonly Claim[] {
-  return findings
-    .filter(({ kind }) => kind === UNUSED_CONFIGURATION)
-    .map(({ text, runs = 1 }) => ({
-      id: 'your configuration',
-      held: 0,
-      violated: 0,
-      undecided: runs,
-      isRequired: false,
-      example: { reason: `because ${text}` },
-    }));
+  const { id, runs, undecidedRuns, firstUndecided: first, required, exemption } = property;
+  const reason =
+    exemption === undefined
+      ? (preconditions.get(id) ?? 'There is no such property.')
+      : `It does not apply with ${exemption}.`;
+  const text = `${id} was never ${first === undefined ? 'exercised' : 'decided'}, but is required`;
+  const idle =
+    required && runs === 0 ? [{ kind: 'required', severity: 'untested' as const, text, reason }] : [];
+  // The claim that has left a property undecided says so itself.
+  if (first === undefined || claims.some((each) => each.property === id && each.text === first.reason))
+    return idle;
+  const seed = first.seed !== undefined && { firstSeed: first.seed };
+  return [...idle, { ...gap(id, first.reason, first.remedy), runs: undecidedRuns ?? 1, ...seed }];
 }
 
-/** Returns the claims of the obligations that no run has met. No entry accepts one without which nothing is tested. */
-function obligationClaims(campaign: JudgedCampaign): readonly Claim[] {
-  const { evidence, isShard = false, seeds, kinds, vacuous } = campaign;
-  return openObligations(evidence?.obligations, { isShard, isWhole: seeds.done > 1 && kinds.length === 0 })
-    .filter(({ id }) => id !== SERVED_REQUESTS || vacuous.length === 0)
-    .map((obligation) => {
-      const { id, reason, remedy, isRequired = false, isFailure = false } = obligation;
-      return {
-        id,
-        held: 0,
-        violated: Number(isFailure),
-        undecided: Number(!isFailure),
-        isRequired,
-        example: { reason, ...(remedy !== undefined && { remedy }) },
-        ...(!isRequired && { entry: obligationId(obligation) }),
-      };
-    });
+function evidenceClaims(
+  { evidence, claims, isShard, kinds }: JudgedCampaign,
+  open: readonly Claim[],
+): readonly Claim[] {
+  // A run is given up if one of its programs never starts. If that happens only with some seeds, it looks like a bug.
+  const { firstSeed } = claims.find(({ kind }) => kind === NOTHING_TESTED) ?? {};
+  const starts = evidence.programs
+    .filter((program) => program.neverStarted !== undefined && !neverRuns(program))
+    .map(({ node, endedRuns }) => ({
+      ...missed(`the start of ${node}`, 'which was given up before it had succeeded'),
+      runs: endedRuns,
+      ...(firstSeed !== undefined && { firstSeed }),
+    }));
+  // A request may succeed in another shard, or after a violation is fixed.
+  if (isShard === true || kinds.length > 0) return starts;
+  // The requests of a declared cluster can have a claim of their own, which says more.
+  return [...starts, ...neverSucceeded(evidence).filter(({ key }) => !open.some((each) => each.key === key))];
 }

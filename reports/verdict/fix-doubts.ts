@@ -1,5 +1,5 @@
-import type { ObligationResult } from '../../sim/index.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import type { Claim } from '../../sim/index.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import type { JudgedCampaign } from './campaign-verdict.ts';
@@ -11,11 +11,9 @@ const RETIRE =
   'If the fix is meant to remove this situation, run new seeds, and delete the kept test. To renew it instead, put the bug back, and run a failing seed with --keep.';
 
 /** Returns the reason why a check without a failing run does not confirm a fix. The list is empty if it does. */
-export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
+export function fixDoubts(report: RecheckReport): readonly Claim[] {
   const { property, runs, withFaults, origin, obstacle, failedIn, before } = report;
-  const because = (reason: string, remedy = RETIRE): ObligationResult[] => [
-    doubt(THE_FIX, `because ${reason}`, remedy),
-  ];
+  const because = (reason: string, remedy = RETIRE): Claim[] => [gap(THE_FIX, `because ${reason}`, remedy)];
   const decided = report.decided + (origin?.decided ?? 0);
   if (failedIn !== undefined) return [];
   if (report.accepted !== undefined)
@@ -39,14 +37,14 @@ export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
 }
 
 /**
- * Adds the check of a fix to the runs of a stored failure. It replaces the obligations of a single run, whose situation
+ * Adds the check of a fix to the runs of a stored failure. It replaces what a single run has missed, whose situation
  * a right fix may prevent.
  */
 export function withFixCheck(campaign: JudgedCampaign, report: RecheckReport | undefined): JudgedCampaign {
   if (report === undefined) return campaign;
-  const { evidence = { attempts: [], programs: [] }, properties, isSingleRun = false } = campaign;
-  const kept = (evidence.obligations ?? []).filter(({ isFinal }) => isFinal === true || !isSingleRun);
-  const checked = { ...campaign, evidence: { ...evidence, obligations: [...kept, ...fixDoubts(report)] } };
+  const { claims, properties, isSingleRun = false } = campaign;
+  const kept = claims.filter(({ scope }) => scope === undefined || !isSingleRun);
+  const checked = { ...campaign, claims: [...kept, ...fixDoubts(report)] };
   if (!isSingleRun) return checked;
   // The original run shows whether the system still works, which the few requests of a shrunk run need not.
   const hasOrigin = report.origin !== undefined;

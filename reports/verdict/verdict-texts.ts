@@ -1,20 +1,15 @@
+import { UNMET } from '../../sim/checks/property/claim.ts';
+import { STATED_FAULT } from '../../sim/checks/property/obligations.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import type { Claim } from '../../sim/index.ts';
+import { FAULTS_WITHOUT_EFFECT, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
-import type { Claim, Outcome, Verdict } from './verdict.ts';
 import { acceptEntry } from '../text/accepted-texts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import { formatPrecondition } from './precondition.ts';
-import type { Finding, PropertyInfo } from '../../sim/index.ts';
-import {
-  FAULTS_WITHOUT_EFFECT,
-  SKIPPED_STEPS,
-  UNDECIDED,
-  UNUSED_CONFIGURATION,
-} from '../../sim/runs/results/finding.ts';
-import { STATED_FAULT } from '../../sim/checks/property/obligations.ts';
+import type { Outcome, Verdict } from './verdict.ts';
 
-/** The max number of undecided claims that a summary describes. */
+/** The max number of claims of one severity that a summary describes. */
 const MAX_DESCRIBED = 3;
 
 /** Formats an outcome in its colour, by default as its name in capitals. */
@@ -23,71 +18,60 @@ export function outcomeLabel(outcome: Outcome, paint: Paint, text = outcome.toUp
   return outcome === 'violated' ? paint.red(text) : paint.yellow(text);
 }
 
-/** Describes each undecided claim with its count and one example, followed by the options that would decide them. */
-export function formatUndecided({ undecided }: Verdict): readonly string[] {
-  return formatClaims(undecided);
+/** Formats a claim of any severity, with its number of runs and its seed if it has them. */
+export function formatClaim({ text, runs = 1, firstSeed }: Claim): string {
+  const { message } = violationTexts({ message: text, expected: '', seen: '' });
+  if (firstSeed === undefined) return message;
+  return `${message} (${runs > 1 ? `${formatCount(runs, 'run')}, e.g. ` : ''}seed ${seedText(firstSeed)})`;
 }
 
-/** Describes each failure that no property's report shows, followed by the hints. */
-export function formatObserved({ observed }: Verdict): readonly string[] {
-  return formatClaims(observed);
-}
-
-/** Returns the entries of `accept` for those of the claims that a summary describes. */
-export function formatEntries(claims: readonly Claim[]): readonly string[] {
-  return claims
-    .slice(0, MAX_DESCRIBED)
-    .flatMap(({ entry }) => (entry === undefined ? [] : acceptEntry(entry)));
-}
-
-function formatClaims(claims: readonly Claim[]): readonly string[] {
+/** Describes the first claims, followed by their hints. */
+export function formatClaims(claims: readonly Claim[]): readonly string[] {
   const described = claims.slice(0, MAX_DESCRIBED);
   const more = claims.length - described.length;
   return [
-    ...described.map(formatClaim),
+    ...described.map((each) => formatClaim(each) + (each.reason ? `: ${each.reason}` : '')),
     ...(more > 0 ? [`and ${count(more)} more`] : []),
-    ...new Set(described.flatMap(({ example }) => example?.remedy ?? [])),
+    ...new Set(described.flatMap(({ remedy }) => remedy?.split('\n') ?? [])),
   ];
 }
 
-function formatClaim(claim: Claim): string {
-  return `${claim.id}${formatExample(claim)}`;
+/** The claims of one severity that count against a result. */
+interface BlockingGroup {
+  readonly label: string;
+  readonly texts: readonly string[];
+  /** The entries of `accept` for them. Each must stay in one piece, to be copied. */
+  readonly entries: readonly string[];
 }
 
-function formatExample({ undecided, example }: Claim): string {
-  const runs = ` in ${formatCount(undecided, 'run')}`;
-  if (example === undefined) return runs;
-  const { seed } = example;
-  const reason = violationTexts({ message: example.reason, expected: '', seen: '' }).message;
-  if (seed === undefined) return `${undecided <= 1 ? '' : runs}, ${reason}`;
-  return `${runs} (${undecided === 1 ? '' : 'first: '}seed ${seedText(seed)}), ${reason}`;
+/** Describes all that counts against a result, apart from violated properties. Every format begins with this. */
+export function blockingGroups({
+  outcome,
+  observed,
+  untested,
+  undecided,
+}: Verdict): readonly BlockingGroup[] {
+  const groups = { observed, [outcome === 'vacuous' ? outcome : 'untested']: untested, undecided };
+  return Object.entries(groups).map(([label, claims]) => ({
+    label,
+    texts: formatClaims(claims),
+    entries: claims.slice(0, MAX_DESCRIBED).flatMap(({ id }) => (id === undefined ? [] : acceptEntry(id))),
+  }));
 }
 
-/** Names the required properties that no run has exercised, with what they need, unless a violation has kept the runs from it. */
-export function formatUnexercised(
-  { lacksEvidence, unproven }: Verdict,
-  properties: readonly PropertyInfo[],
-): readonly string[] {
-  const ids = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
-  if (!lacksEvidence || ids.length === 0) return [];
-  const more = ids.length > MAX_DESCRIBED ? ` and ${count(ids.length - MAX_DESCRIBED)} more` : '';
-  const named = ids.slice(0, MAX_DESCRIBED);
-  return [
-    `required, but never exercised: ${named.join(', ')}${more}`,
-    ...properties
-      .filter(({ id }) => named.includes(id))
-      .map((info) => `${info.id}: ${formatPrecondition(info)}`),
-  ];
+/** Formats the {@link blockingGroups} as plain sentences, with each label before the first of its group. */
+export function formatBlocking(verdict: Verdict): readonly string[] {
+  return blockingGroups(verdict).flatMap(({ label, texts }) =>
+    texts.map((text, at) => (at === 0 ? `${label}: ${text}` : text)),
+  );
 }
 
 /** Removes the findings that would repeat a claim of the verdict. `--json` keeps them. */
-export function withoutClaimed<F extends Pick<Finding, 'kind'>>(
-  findings: readonly F[],
-  verdict: Verdict,
-): F[] {
-  const claimed = [UNDECIDED, UNUSED_CONFIGURATION, SKIPPED_STEPS];
-  if (verdict.undecided.some(({ id }) => id.startsWith(STATED_FAULT))) claimed.push(FAULTS_WITHOUT_EFFECT);
-  return findings.filter(({ kind }) => !claimed.includes(kind));
+export function withoutClaimed<F extends Claim>(findings: readonly F[], { undecided }: Verdict): F[] {
+  const hasFault = undecided.some(({ text }) => text.startsWith(STATED_FAULT));
+  return findings.filter(
+    ({ kind }) => kind !== UNUSED_CONFIGURATION && (kind !== FAULTS_WITHOUT_EFFECT || !hasFault),
+  );
 }
 
 /** The fields of a JSON document that say what counts against a result, apart from violated properties. */
@@ -100,12 +84,13 @@ export interface ClaimFields {
   readonly acceptable?: readonly string[];
 }
 
-/** Returns those fields of a verdict. */
-export function claimFields({ observed, undecided }: Verdict): ClaimFields {
-  const acceptable = [...observed, ...undecided].flatMap(({ entry }) => entry ?? []);
+/** Returns those fields of a verdict. Other fields say that nothing was tested, and which properties were not. */
+export function claimFields({ observed, untested, undecided }: Verdict): ClaimFields {
+  const open = [...untested.filter(({ kind }) => kind === UNMET), ...undecided];
+  const acceptable = [...observed, ...open].flatMap(({ id }) => id ?? []);
   return {
     ...(observed.length > 0 && { observed: observed.map(formatClaim) }),
-    ...(undecided.length > 0 && { undecided: undecided.map(formatClaim) }),
+    ...(open.length > 0 && { undecided: open.map(formatClaim) }),
     ...(acceptable.length > 0 && { acceptable }),
   };
 }

@@ -260,7 +260,7 @@ describe('a campaign with undecided checks', () => {
       end: 'ended',
     });
     expect(campaignSummary(summary, [], plainPaint).join('\n')).toMatch(
-      /^INCOMPLETE .*\n {2}undecided +first in 2 runs \(first: seed 2\), too slow\n +Wait\.\n/,
+      /^INCOMPLETE .*\n {2}undecided +first, too slow \(2 runs, e\.g\. seed 2\)\n +Wait\.\n/,
     );
   });
 
@@ -279,6 +279,6 @@ it('a campaign is incomplete if a program never starts with some seeds', () => {
     tally.add({ ...tallied({ kinds: ['held', 'held', 'held'], succeeded: 2 }, at + 1), programs: [program] });
   expect(campaignVerdict(tally.summary(1))).toMatchObject({
     outcome: 'incomplete',
-    undecided: [{ id: 'the start of app', undecided: 1, example: { seed: 2 } }],
+    undecided: [{ key: 'the start of app', runs: 1, firstSeed: 2 }],
   });
 });

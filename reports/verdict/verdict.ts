@@ -1,41 +1,14 @@
-import type { Seed } from '../seed.ts';
+import { UNMET } from '../../sim/checks/property/claim.ts';
+import type { Claim } from '../../sim/index.ts';
 
-/** An example of a check that could not be decided, or that has failed without a report of its own. */
-export interface UndecidedCheck {
-  readonly seed?: Seed;
-  readonly reason: string;
-  /** A sentence that names the option that would decide it. */
-  readonly remedy?: string;
-}
-
-/**
- * What is known of one promise, such as a property, a Go test or a route. Each count is a number of runs. Exempt checks
- * are no evidence, so they count as neither.
- */
-export interface Claim {
-  readonly id: string;
-  readonly held: number;
-  readonly violated: number;
-  readonly undecided: number;
-  /** Whether the result is vacuous unless it has held at least once. */
-  readonly isRequired: boolean;
-  /** The first such check, if it is known. */
-  readonly example?: UndecidedCheck;
-  /** The `failure` of the entry of `accept` that sets it aside. Absent if no entry can. */
-  readonly entry?: string;
-}
-
-/** All that a verdict depends on. Each command converts its results to this record. */
-export interface VerdictEvidence {
-  readonly claims: readonly Claim[];
+/** What a verdict depends on besides the claims. */
+interface Circumstances {
   /** The `failure` of each entry of `accept`. Default: none. */
   readonly accept?: readonly string[];
-  /** Sentences that explain why nothing was tested; empty if something was. */
-  readonly untested: readonly string[];
-  /** Whether Ctrl-C or an error ended the work early. */
-  readonly isCutShort: boolean;
-  /** Whether this is one run or one shard, which may test nothing by chance. */
-  readonly isSample: boolean;
+  /** Whether Ctrl-C or an error ended the work early. Default: false. */
+  readonly isCutShort?: boolean;
+  /** Whether this is one run or one shard, which may test nothing by chance. Default: false. */
+  readonly isSample?: boolean;
 }
 
 /** The word at the head of a report. */
@@ -46,38 +19,41 @@ export interface Verdict {
   readonly outcome: Outcome;
   /** Whether something was tested, all work was done, and every check was decided. */
   readonly isComplete: boolean;
-  /** Whether nothing was tested, or a required claim was not. That makes a sample incomplete, and anything else vacuous. */
-  readonly lacksEvidence: boolean;
-  /** The violated claims with an example, which is all that reports have about them. */
+  /** The failures that have no report of their own. */
   readonly observed: readonly Claim[];
+  /** Why nothing was tested, or something required was not. That makes a sample incomplete, and anything else vacuous. */
+  readonly untested: readonly Claim[];
+  /** The gaps. */
+  readonly undecided: readonly Claim[];
   /** The claims that would count against the result without their entry of `accept`. */
   readonly accepted: readonly Claim[];
-  /** The claims with an undecided check. */
-  readonly undecided: readonly Claim[];
-  /** The required claims that have never held or failed. */
-  readonly unproven: readonly Claim[];
 }
 
-/** Decides the verdict of every command. Missing evidence is never a pass. */
-export function verdictOf(evidence: VerdictEvidence): Verdict {
-  const { accept = [], untested, isCutShort, isSample } = evidence;
-  const accepted = evidence.claims.filter(({ entry }) => entry !== undefined && accept.includes(entry));
-  const claims = evidence.claims.filter((claim) => !accepted.includes(claim));
-  const observed = claims.filter(({ violated, example }) => violated > 0 && example !== undefined);
-  const undecided = claims.filter((claim) => claim.undecided > 0);
-  const unproven = claims.filter(({ isRequired, held, violated }) => isRequired && held + violated === 0);
-  const isViolated = claims.some(({ violated }) => violated > 0);
+/** Returns a claim for each text about a whole result. A failure among them needs a report of its own. */
+export function claimsOf(severity: NonNullable<Claim['severity']>, texts: readonly string[]): Claim[] {
+  return texts.map((text) => ({ kind: severity, severity, text }));
+}
+
+/** Decides the verdict of every command from the claims that count against it. Missing evidence is never a pass. */
+export function verdictOf(
+  claims: readonly Claim[],
+  { accept = [], isCutShort = false, isSample = false }: Circumstances = {},
+): Verdict {
+  const accepted = claims.filter(({ id }) => id !== undefined && accept.includes(id));
+  const open = claims.filter((claim) => !accepted.includes(claim));
+  const { failure = [], gap = [], ...others } = Object.groupBy(open, ({ severity }) => severity ?? 'warning');
   // A violation or an interruption ends the work before much else is exercised.
-  const lacksEvidence = !isViolated && !isCutShort && untested.length + unproven.length > 0;
+  const untested = failure.length > 0 || isCutShort ? [] : (others.untested ?? []);
   const outcomes: readonly (readonly [Outcome, boolean])[] = [
-    ['violated', isViolated],
+    ['violated', failure.length > 0],
     ['interrupted', isCutShort],
-    ['vacuous', lacksEvidence && !isSample],
-    ['incomplete', lacksEvidence || undecided.length > 0],
+    ['vacuous', untested.length > 0 && !isSample],
+    ['incomplete', untested.length + gap.length > 0],
   ];
   const [outcome = 'passed'] = outcomes.find(([, applies]) => applies) ?? [];
-  const isComplete = !isCutShort && !lacksEvidence && undecided.length === 0;
-  return { outcome, isComplete, lacksEvidence, observed, accepted, undecided, unproven };
+  const isComplete = !isCutShort && untested.length + gap.length === 0;
+  const observed = failure.filter(({ kind }) => kind === UNMET);
+  return { outcome, isComplete, observed, untested, undecided: gap, accepted };
 }
 
 /**

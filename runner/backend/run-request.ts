@@ -1,5 +1,5 @@
 import type { Seed } from '../../reports/index.ts';
-import type { Micros, ObligationResult } from '../../sim/index.ts';
+import type { Micros, Claim } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
 import type { Shard } from './shard.ts';
 import type { ScenarioChanges } from './simulation-backend.ts';
@@ -99,7 +99,7 @@ export interface CampaignRequest extends RunOptions {
   /** The test (gate) that runs the campaign. Absent if the command runs it. */
   readonly gate?: GateIdentity;
   /** The gate's reasons to doubt the result, whatever the runs show. */
-  readonly doubts?: readonly ObligationResult[];
+  readonly doubts?: readonly Claim[];
 }
 
 /** A key of a scenario, with the values to compare. */

@@ -40,7 +40,7 @@ import type {
   Watch,
   World,
 } from '../../sim/index.ts';
-import type { Suspicion } from '../../sim/checks/property/obligations.ts';
+import type { Suspicion } from '../../sim/checks/property/claim.ts';
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
@@ -285,8 +285,6 @@ export interface Outcome extends RunEvidence {
   readonly result: RunResult;
   /** See `RunFindings.suspectedFaults`. */
   readonly suspectedFaults?: OmittedFaults;
-  /** See `RunFindings.lastSeen`. */
-  readonly lastSeen?: ReadonlyMap<string, Micros>;
   /** Every single observation of each measure. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   /** What operators would have seen. Absent if the system has no operators, or if the run was not watched. */

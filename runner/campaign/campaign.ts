@@ -12,7 +12,7 @@ import {
   substituteOf,
 } from '../../reports/index.ts';
 import type { CampaignSettings, CampaignSummary, Rerun } from '../../reports/index.ts';
-import { doubt } from '../../sim/checks/property/obligations.ts';
+import { gap } from '../../sim/checks/property/claim.ts';
 import { InputCollector } from '../backend/external-inputs.ts';
 import { changesOf } from '../backend/run-request.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
@@ -41,7 +41,7 @@ import { runsByThreads } from './workers/runs-by-threads.ts';
 import { singleThreadPool } from './workers/single-thread-pool.ts';
 import type { CampaignSetup, WorkerPool } from './workers/worker-pool.ts';
 
-const OUT_OF_TIME = doubt(
+const OUT_OF_TIME = gap(
   'the remaining seeds',
   'because the time limit has left no time for them',
   'Raise --for, or leave out the last seed, as in --seeds 1.., to run as many as fit.',
@@ -147,7 +147,7 @@ async function executeCampaign(
   let sample = before?.sample;
   if (isOwn && shard !== undefined && shard.from !== from) sample ??= await sampleOfShard(shard.from, here);
   const tally = before === null ? new CampaignTally(frame) : CampaignTally.from(frame, before.state);
-  tally.addDoubts(request.doubts ?? []);
+  tally.addClaims(request.doubts ?? []);
   if (request.resume || tally.runs > 0) host.progress.notes([formatResumption(record, tally, from)]);
   const inputs = new InputCollector(request.scenario, before?.inputs);
   /** The hashes of the runs so far. Only a shard needs them, for merging. */
@@ -200,7 +200,7 @@ async function executeCampaign(
     // Ctrl-C during the very last run cuts nothing short.
     const hasSeedsLeft = !isSatisfied() && (to === null || tally.runs < to - from + 1);
     const cut = interrupt.pressed() && hasSeedsLeft;
-    if (!cut && hasSeedsLeft && to !== null) tally.addDoubts([OUT_OF_TIME]);
+    if (!cut && hasSeedsLeft && to !== null) tally.addClaims([OUT_OF_TIME]);
     summary = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
     if (cut ? tally.runs > 0 : tally.failures > 0) record.write(tally, elapsed(), extraFields());
     listener.counted?.({ summary, rerun });

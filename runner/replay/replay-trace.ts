@@ -30,7 +30,7 @@ import { withCode } from '../code/locate-code.ts';
 import { visibleReplay } from '../debug/visible-replay.ts';
 import { ProtectedFiles } from '../files/protected-files.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
-import { withTestedSuspicions } from '../run/control-run.ts';
+import { withTestedSuspicions } from '../../platform/programs/control-run.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
 import { listenForInterrupt } from '../host/interrupt.ts';

@@ -40,7 +40,7 @@ import type { YieldNow } from '../host/slices.ts';
 import type { Host } from '../host/host.ts';
 import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { viewerCode } from './viewer-code.ts';
-import { withTestedSuspicions } from './control-run.ts';
+import { withTestedSuspicions } from '../../platform/programs/control-run.ts';
 import { endsWorse } from './without-faults.ts';
 import { TraceOutput } from '../files/trace-output.ts';
 import { maskShownJson } from '../../platform/secrets/secrets.ts';

@@ -1,19 +1,10 @@
+import { gap, met, missed } from '../../sim/checks/property/claim.ts';
+import { STATED_FAULT } from '../../sim/checks/property/obligations.ts';
 import { isPlannedOperation } from '../../sim/consensus/operations.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { formatDuration } from '../../sim/index.ts';
-import type { AcceptanceResult } from '../../sim/checks/property/acceptance-result.ts';
-import type {
-  Fault,
-  FaultPlan,
-  ObligationResult,
-  Obligations,
-  ProcessTypes,
-  RunObserver,
-  RunResult,
-  TimedFault,
-  TimedRequest,
-} from '../../sim/index.ts';
-import { STATED_FAULT, doubt } from '../../sim/checks/property/obligations.ts';
+import type { Claim, Fault, FaultPlan, Obligations, ProcessTypes, RunObserver } from '../../sim/index.ts';
+import { allObservers } from '../../sim/runs/results/observers.ts';
 
 /** Why a fault has not taken effect. */
 const CAUSES = {
@@ -24,114 +15,97 @@ const CAUSES = {
   waiting: 'because the state that it waits for never came',
 };
 
-/** Returns the observer that records which of its obligations a run meets. A violation makes them irrelevant. */
+interface PlannedRun {
+  readonly plan: FaultPlan;
+  readonly span: { readonly chaos: number };
+}
+
+/** Returns the observer that claims which of its obligations a run has missed. */
 export function obligationObserver<T extends ProcessTypes>(
   { expected = [], faults, operations = [], acceptance = [] }: Omit<Obligations, 'required'>,
-  { plan, span }: { readonly plan: FaultPlan; readonly span: { readonly chaos: number } },
+  run: PlannedRun,
 ): RunObserver<T> {
-  const watch = new FaultWatch();
-  const unsent = new Set(operations);
-  const requestWatch = { onPlannedRequest: (position: number) => void unsent.delete(position) };
-  const untried = new Set(acceptance);
-  const acceptanceWatch = {
-    onAcceptance: ({ kind, step }: AcceptanceResult) => void (kind === 'completed' && untried.delete(step)),
-  };
-  function faultResults(): readonly ObligationResult[] {
-    if (faults === undefined) return [];
-    if (faults === 'some') {
-      const reason = 'because none of them took effect';
-      return plan.faults.length === 0
-        ? []
-        : [{ id: 'the generated faults', isMet: watch.hasInjected, reason }];
-    }
-    return [
-      ...faults
-        .flatMap((position) => plan.faults[position] ?? [])
-        .map((timed) => faultResult(timed, timed.at >= span.chaos ? 'late' : watch.missed.get(timed.fault))),
-      ...(plan.skipped ?? []).flatMap(({ what, why }) => ('fault' in what ? [faultResult(what, why)] : [])),
-    ];
-  }
-  return {
+  const [sent, completed] = [new Set<number>(), new Set<string>()];
+  const own: RunObserver<T> = {
     watches: [
-      ...(faults === undefined ? [] : [() => watch]),
-      ...(unsent.size === 0 ? [] : [() => requestWatch]),
-      ...(untried.size === 0 ? [] : [() => acceptanceWatch]),
+      () => ({
+        onPlannedRequest: (position) => void sent.add(position),
+        onAcceptance: ({ kind, step }) => void (kind === 'completed' && completed.add(step)),
+      }),
     ],
-    findings(result) {
-      if (result.violation !== null) return {};
-      const obligations = [
-        ...expected.map((id) => propertyResult(id, result)),
-        ...faultResults(),
-        ...operations.flatMap((position) => operationResult(plan.requests[position], !unsent.has(position))),
-        ...[...new Set(acceptance)].map((step) => acceptanceResult(step, !untried.has(step))),
-        ...stepResults(result),
-      ];
-      return obligations.length === 0 ? {} : { obligations };
+    findings({ properties, skippedSteps }) {
+      const claims = expected.map((id): Claim => {
+        // A waived property either had nothing to inspect, or is reported as undecided anyway.
+        const { exercised = 0, isWaived, exemption } = properties.find((each) => each.id === id) ?? {};
+        if (exercised > 0 || isWaived === true) return met(id);
+        if (exemption === undefined) return missed(id, 'because no run exercised it');
+        return missed(id, `because it does not apply with ${exemption}`);
+      });
+      for (const position of operations) {
+        const request = run.plan.requests[position];
+        if (request === undefined || !isPlannedOperation(request.body)) continue;
+        const { '@operation': kind, member = request.node } = request.body;
+        const subject = `the operation at ${formatDuration(request.at)} (${kind} ${member})`;
+        const reason = 'because it was never sent: no node fitted it, or its moment never came';
+        claims.push({ ...missed(subject, reason), isMet: sent.has(position) });
+      }
+      for (const step of acceptance) {
+        const reason = 'because the state of the cluster or its settings did not allow it';
+        claims.push({
+          ...missed(`the step ${step} of the acceptance phase`, reason),
+          isMet: completed.has(step),
+        });
+      }
+      if (skippedSteps === undefined) return { claims };
+      // After a change of the code, a run with a fixed order may pass only because some steps could not happen.
+      const reason = `because these steps could not happen: ${skippedSteps.join(', ')}`;
+      const remedy = 'Only a new search shows whether another order fails.';
+      return { claims: [...claims, gap('the stated order', reason, remedy)] };
     },
   };
+  return faults === undefined ? own : allObservers([own, faultObserver(faults, run)]);
 }
 
-/** Records the planned faults that do not take effect. */
-class FaultWatch {
-  hasInjected = false;
-  readonly missed = new Map<Fault, keyof typeof CAUSES>();
+function faultObserver<T extends ProcessTypes>(
+  faults: NonNullable<Obligations['faults']>,
+  { plan, span }: PlannedRun,
+): RunObserver<T> {
+  let hasInjected = false;
+  const causes = new Map<Fault | undefined, keyof typeof CAUSES>();
   /** The planned fault of each one that waits for its trigger. */
-  private readonly armed = new Map<Fault, Fault>();
-
-  onFault(fault: Fault): void {
-    this.hasInjected = true;
-    const planned = this.armed.get(fault);
-    if (planned !== undefined) this.missed.delete(planned);
-  }
-
-  onArmed(fault: Fault, planned: Fault): void {
-    this.armed.set(fault, planned);
-    this.missed.set(planned, 'armed');
-  }
-
-  onFaultSkipped(planned: Fault): void {
-    this.missed.set(planned, 'skipped');
-  }
-
-  onStateMissed(item: FaultPlan['faults' | 'requests'][number]): void {
-    if ('fault' in item) this.missed.set(item.fault, 'waiting');
-  }
-}
-
-function faultResult({ at, fault }: TimedFault, cause: keyof typeof CAUSES | undefined): ObligationResult {
-  return {
-    id: `${STATED_FAULT} ${formatDuration(at)} (${formatFault(fault)})`,
-    isMet: cause === undefined,
-    reason: cause === undefined ? '' : CAUSES[cause],
+  const armed = new Map<Fault, Fault>();
+  const claimOf = ({ at, fault }: FaultPlan['faults'][number], cause?: keyof typeof CAUSES): Claim => {
+    const subject = `${STATED_FAULT} ${formatDuration(at)} (${formatFault(fault)})`;
+    return cause === undefined ? met(subject) : missed(subject, CAUSES[cause]);
   };
-}
-
-function operationResult(request: TimedRequest | undefined, isMet: boolean): readonly ObligationResult[] {
-  if (request === undefined || !isPlannedOperation(request.body)) return [];
-  const { '@operation': kind, member = request.node } = request.body;
-  const reason = 'because it was never sent: no node fitted it, or its moment never came';
-  return [{ id: `the operation at ${formatDuration(request.at)} (${kind} ${member})`, isMet, reason }];
-}
-
-function acceptanceResult(step: string, isMet: boolean): ObligationResult {
-  const reason = 'because the state of the cluster or its settings did not allow it';
-  return { id: `the step ${step} of the acceptance phase`, isMet, reason };
-}
-
-/** A waived property either had nothing to inspect, or is reported as undecided anyway. */
-function propertyResult(id: string, { properties }: RunResult): ObligationResult {
-  const { exercised = 0, isWaived = false, exemption } = properties.find((each) => each.id === id) ?? {};
   return {
-    id,
-    isMet: exercised > 0 || isWaived,
-    reason:
-      exemption === undefined ? 'because no run exercised it' : `because it does not apply with ${exemption}`,
+    watches: [
+      () => ({
+        onFault(fault) {
+          hasInjected = true;
+          causes.delete(armed.get(fault));
+        },
+        onArmed(fault, planned) {
+          armed.set(fault, planned);
+          causes.set(planned, 'armed');
+        },
+        onFaultSkipped: (planned) => void causes.set(planned, 'skipped'),
+        onStateMissed: (item) => void ('fault' in item && causes.set(item.fault, 'waiting')),
+      }),
+    ],
+    findings() {
+      const none = {
+        ...missed('the generated faults', 'because none of them took effect'),
+        isMet: hasInjected,
+      };
+      if (faults === 'some') return plan.faults.length === 0 ? {} : { claims: [none] };
+      const stated = faults
+        .flatMap((position) => plan.faults[position] ?? [])
+        .map((timed) => claimOf(timed, timed.at >= span.chaos ? 'late' : causes.get(timed.fault)));
+      const skipped = (plan.skipped ?? []).flatMap(({ what, why }) =>
+        'fault' in what ? claimOf(what, why) : [],
+      );
+      return { claims: [...stated, ...skipped] };
+    },
   };
-}
-
-/** After a change of the code, a run with a fixed order may pass only because some steps could not happen. */
-function stepResults({ skippedSteps }: RunResult): readonly ObligationResult[] {
-  if (skippedSteps === undefined) return [];
-  const reason = `because these steps could not happen: ${skippedSteps.join(', ')}`;
-  return [doubt('the stated order', reason, 'Only a new search shows whether another order fails.')];
 }

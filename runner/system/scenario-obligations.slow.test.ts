@@ -15,8 +15,8 @@ const BRIEF =
 it('a single run that does not exercise a required property is incomplete, and says which', async () => {
   write('brief.yaml', `${BRIEF}exercise: [warns-when-leaderless]`);
   expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
-  expect(sandbox.stdout).toMatch(/^INCOMPLETE[^]*never exercised: warns-when-leaderless/);
-  expect(sandbox.stdout).toContain('warns-when-leaderless: A controller without a leader');
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE[^]*warns-when-leaderless was never exercised/);
+  expect(sandbox.stdout).toMatch(/is required: A\s+controller without a leader/);
 });
 
 it.each([

@@ -1,8 +1,9 @@
-import type { DefinedSystem, ObligationResult } from '../../sim/index.ts';
-import { warning } from '../../sim/checks/property/obligations.ts';
+import type { DefinedSystem } from '../../sim/index.ts';
 import type { DefinitionScope } from '../../sim/checks/property/obligations.ts';
 import { ALL, generates } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
+
+type Doubts = NonNullable<DefinitionScope['doubts']>;
 
 /**
  * Returns how much of a system's definition a scenario file leaves in force. A shrunk scenario has dropped all that its
@@ -20,7 +21,7 @@ export function scenarioScope(scenario: SystemScenario, system: DefinedSystem): 
 }
 
 /** Stored files rely on it that their `network` replaces the system's. */
-function replacedNetwork({ network }: SystemScenario, system: DefinedSystem): readonly ObligationResult[] {
+function replacedNetwork({ network }: SystemScenario, system: DefinedSystem): Doubts {
   if (network === undefined) return [];
   const { clientLatency, loss = 0, duplicate = 0, order = 'any' } = system.network ?? {};
   const differs = {
@@ -34,12 +35,12 @@ function replacedNetwork({ network }: SystemScenario, system: DefinedSystem): re
   );
   if (lost.length === 0) return [];
   const reason = `replaces the system's, and so drops its ${lost.join(' and ')}`;
-  return [warning("the scenario's network", reason, 'To keep a field, repeat it in the scenario.')];
+  return [{ id: "the scenario's network", reason, remedy: 'To keep a field, repeat it in the scenario.' }];
 }
 
 /** Stored files rely on it that `generate: [faults]` never gains a kind of fault. */
-function olderFaults({ generate = [] }: SystemScenario, system: DefinedSystem): readonly ObligationResult[] {
+function olderFaults({ generate = [] }: SystemScenario, system: DefinedSystem): Doubts {
   if (system.service === undefined || generate.includes(ALL) || !generate.includes('faults')) return [];
   const reason = 'leaves out the default faults of services, such as reset, terminate and longOutage';
-  return [warning('generate: [faults]', reason, 'To get them, write generate: [all].')];
+  return [{ id: 'generate: [faults]', reason, remedy: 'To get them, write generate: [all].' }];
 }

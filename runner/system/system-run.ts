@@ -7,20 +7,16 @@ import {
   createWorld,
   withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
-import { SKIPPED_STEPS, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import type {
   AcceptedFailure,
   AnyForm,
   ChosenInput,
   FailureRate,
-  Finding,
   Obligations,
   ProcessTypes,
   PropertyInfo,
-  RunCounts,
-  RunFindings,
   RunObserver,
-  RunResult,
   RunSpec,
   SystemInput,
   SystemRun,
@@ -41,11 +37,11 @@ import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
-import { controlInput } from '../run/control-run.ts';
+import { controlInput } from '../../platform/programs/control-run.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';
-import { withAudit } from '../../sim/runs/results/audit.ts';
+import { allObservers } from '../../sim/runs/results/observers.ts';
 import type { ProgramSupport } from '../../platform/programs/program-support.ts';
 
 /** Everything besides the system that determines a run. */
@@ -190,62 +186,34 @@ export function observerOf(
   whole: boolean,
   {
     isHandWritten = false,
-    configurationDefect,
+    configurationDefect: text,
     obligations,
   }: Pick<RunRecipe, 'isHandWritten' | 'configurationDefect' | 'obligations'> = {},
 ): RunObserver<ProcessTypes> {
   const { system, probes } = loaded;
   probes?.startRun();
-  const observers = [
+  const audit = obligations?.definition && system.audit?.(input, obligations.definition);
+  const own: RunObserver<ProcessTypes> = {
+    watches: [],
+    findings: (result) => ({
+      latency: input.profile.network.latency,
+      duration: input.span.chaos,
+      ...(input.features && { features: input.features }),
+      ...(probes && { reached: probes.reached() }),
+      findings: [
+        ...(text === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text }]),
+        ...broadEntries(result),
+      ],
+    }),
+  };
+  return allObservers([
+    own,
     obligationObserver(obligations ?? {}, input),
     clientObserver(input.plan, system.clientTerms, whole),
     ...(system.programs === undefined ? [] : programSupportOf(loaded).observers(isHandWritten)),
     ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
-  ];
-  const audit = obligations?.definition && system.audit?.(input, obligations.definition);
-  return {
-    watches: [...observers.flatMap(({ watches }) => watches), ...(audit?.watches ?? [])],
-    findings(result) {
-      const reached = probes?.reached();
-      const found = observers.map((observer) => observer.findings(result));
-      const unused =
-        configurationDefect === undefined
-          ? []
-          : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: configurationDefect }];
-      const findings = [
-        ...unused,
-        ...skippedIn(result),
-        ...broadEntries(result),
-        ...found.flatMap((each) => each.findings ?? []),
-      ];
-      const counts = found.flatMap((each) => each.counts ?? []);
-      const results = [
-        ...found.flatMap((each) => each.obligations ?? []),
-        ...(system.obligations?.(input, result) ?? []),
-      ];
-      const all = Object.assign(
-        { latency: input.profile.network.latency, duration: input.span.chaos },
-        input.features && { features: input.features },
-        ...found,
-        reached && { reached },
-        results.length > 0 && { obligations: results },
-        findings.length > 0 && { findings },
-        counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },
-      ) as RunFindings;
-      return audit === undefined ? all : withAudit(all, audit, result);
-    },
-  };
-}
-
-/**
- * Returns a finding for the steps of a fixed order that could not happen. After a code change, a run may pass
- * only because of them.
- */
-function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
-  if (skippedSteps === undefined) return [];
-  const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
-  const hint = 'The code behaves differently by then. Only a new search shows whether another order fails.';
-  return [{ kind: SKIPPED_STEPS, subjects: [], text, remedy: hint }];
+    ...(audit === undefined ? [] : [audit]),
+  ]);
 }
 
 /**

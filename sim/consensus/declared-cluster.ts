@@ -7,7 +7,6 @@ import type { ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyFamily } from '../checks/property/property.ts';
 import type { ReportFormatters } from '../checks/property/report-formatters.ts';
 import type { Violation } from '../checks/property/violation.ts';
-import type { Audit } from '../runs/results/audit.ts';
 import type { WorldView } from '../checks/property/world-view.ts';
 import { isSettling } from '../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../world/spec/system.ts';
@@ -176,17 +175,9 @@ export class DeclaredCluster {
     };
   }
 
-  /** Returns the audit of one run's responses to the declared writes and operations, and of its changes of leader. */
-  responseAudit(): Audit {
-    let responses: DeclaredResponses | undefined;
-    let changes: LeaderChanges | undefined;
-    return {
-      watches: [
-        (view) => (responses = new DeclaredResponses(this.clusterOf(view))),
-        (view) => (changes = new LeaderChanges(this.clusterOf(view))),
-      ],
-      results: () => [...(responses?.obligations() ?? []), ...(changes?.obligations() ?? [])],
-    };
+  /** Returns the monitors of one run's responses to the declared writes and operations, and of its changes of leader. */
+  auditors(view: WorldView<ProcessTypes>): readonly (DeclaredResponses | LeaderChanges)[] {
+    return [new DeclaredResponses(this.clusterOf(view)), new LeaderChanges(this.clusterOf(view))];
   }
 
   /** See {@link aimedInput}. */

@@ -1,3 +1,4 @@
+import { findingsObserver } from '../runs/results/observers.ts';
 import { definitionAudit } from './audit/definition-audit.ts';
 import { HOUR } from '../primitives/clock/duration.ts';
 import { MINUTE } from '../primitives/clock/micros.ts';
@@ -40,7 +41,6 @@ import { SpecError } from '../world/spec/spec-check.ts';
 import { BUILT_IN } from '../checks/property/built-in.ts';
 import { withHeadlines } from '../checks/property/headline.ts';
 import type { PropertyFamily, PropertyInfo } from '../checks/property/property.ts';
-import type { WorldView } from '../checks/property/world-view.ts';
 import { streams } from '../primitives/random/streams.ts';
 import type { RunObserver } from '../runs/results/system-run.ts';
 import { ANY_CLIENT } from '../checks/service/client-waits.ts';
@@ -54,7 +54,7 @@ import type { ConfiguredSystem } from './definition/configured-system.ts';
 import { CustomInputs } from './definition/custom-inputs.ts';
 import type { CommonScenario, SystemWithForm } from './definition/scenario-form.ts';
 import { strictly } from './definition/strict-run.ts';
-import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
+import type { DefinedSystem, SystemParts } from './definition/system-definition.ts';
 import { systemWithForm } from './definition/system-with-form.ts';
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
@@ -457,19 +457,6 @@ function expectAcceptedProperties(
     [BUILT_IN, ...families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
   if (error !== null) throw new SpecError('accept', error);
-}
-
-function findingsObserver(
-  finder: (view: WorldView<ProcessTypes>) => RunFinder | undefined,
-): RunObserver<ProcessTypes> {
-  let found: RunFinder | undefined;
-  return {
-    watches: [(view) => (found = finder(view)) ?? {}],
-    findings() {
-      const findings = found?.found() ?? [];
-      return findings.length === 0 ? {} : { findings };
-    },
-  };
 }
 
 /**

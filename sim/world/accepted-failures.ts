@@ -1,7 +1,7 @@
 import { moment } from '../primitives/clock/duration.ts';
 import type { Clue } from '../primitives/process/clue.ts';
 import { acceptedProperty } from '../checks/property/accepted-failure.ts';
-import { UNCHECKED, gapId, isClaimId } from '../checks/property/claim-id.ts';
+import { UNCHECKED, gapId, isClaimId } from '../checks/property/claim.ts';
 import type { Micros } from '../primitives/clock/micros.ts';
 import type { AcceptedFailure, AcceptedResult } from '../checks/property/accepted-failure.ts';
 

@@ -30,7 +30,7 @@ import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
 import { defineExcuse } from '../checks/property/excuse.ts';
-import type { ObligationResult } from '../checks/property/obligations.ts';
+import type { Claim } from '../checks/property/claim.ts';
 
 /** A jump of the clocks can expire leases and data, on which other properties rely. */
 export const AFTER_CLOCK_JUMP = defineExcuse({
@@ -76,8 +76,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   private lastJump: ClockJump | null = null;
   /** See {@link Reporter.neverStarts}. */
   neverStarted: string | null = null;
-  /** See {@link Reporter.obligation}. */
-  readonly obligations: ObligationResult[] = [];
+  /** See {@link Reporter.claim}. */
+  readonly claims: Claim[] = [];
 
   /**
    * `selected` lists the ids of the properties to check, or is undefined for all. An unknown id is an error.
@@ -349,7 +349,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       couldNotFail: (property, reason) => {
         this.tallyOf(property).couldNotFail = reason;
       },
-      obligation: (result) => void this.obligations.push(result),
+      claim: (claim) => void this.claims.push(claim),
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
       beginExemption: (property, excuse, { nodes, ...start }) =>
         this.tallyOf(property).beginExemption(

@@ -179,7 +179,9 @@ describe('a campaign', () => {
     bench.required = ['leader-returns'];
     expect(await run('--seeds', '1..3')).toBe(4);
     expect(sandbox.stdout).toMatch(/^VACUOUS {2}chaos/);
-    expect(sandbox.stdout).toMatch(/required, but never exercised:\n +leader-returns: Once a majority works/);
+    expect(sandbox.stdout).toMatch(
+      /leader-returns was never exercised, but is required: Once a\s+majority works/,
+    );
     expect(await run('--seeds', '1..3', '--json')).toBe(4);
     expect(campaignDocumentSchema.parse(document()).verdict).toBe('vacuous');
   });

@@ -133,7 +133,10 @@ describe('--vary', () => {
       "properties: [{ id: 'idle', sentence: 'Nothing checks this.', requirements: [], kind: 'always' }, {";
     writeFileSync(join(sandbox.directory, 'idle.ts'), QUEUE_SYSTEM.replace('properties: [{', idle));
     await run(`--system ./idle.ts --seeds 1..2 --vary workers=1,2 --json${objective}`);
-    expect(printed().rows[0]).toMatchObject({ verdict, untested: ['idle was never exercised'] });
+    expect(printed().rows[0]).toMatchObject({
+      verdict,
+      untested: ['idle was never exercised, but is required'],
+    });
   });
 
   it('gives the results so far after Ctrl-C', async () => {

@@ -1,13 +1,16 @@
+import { existsSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { acceptFileOf } from '../accept-file.ts';
-import { checkResult } from '../check-report.ts';
+import { checkResult } from '../check-verdict.ts';
 import { USUAL_SYSTEM, check } from '../check.ts';
 import type { CheckRequest } from '../check.ts';
 import type { InPlaceOptions } from '../in-place/check-in-place.ts';
+import { lastCheck, lastCheckFile, storeCheck } from '../last-check.ts';
 import { checkAnnotations } from '../report/check-annotations.ts';
 import { checkDocument } from '../report/check-document.ts';
 import { CHECK_SUITE, checkSuite } from '../report/check-suite.ts';
 import { checkSummary, checkVerdictLine, warningLines } from '../report/check-summary.ts';
-import { COMMAND, emptySuite, withActualCommand } from '../../../reports/index.ts';
+import { COMMAND, emptySuite, resultOf, withActualCommand } from '../../../reports/index.ts';
 import { parseShardNumber } from '../../../runner/backend/shard.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { durationValue } from '../../../runner/host/option-values.ts';
@@ -26,7 +29,7 @@ const MAX_SILENCE_MS = 600_000;
 /**
  * The subcommand `check`, which finds races and half-finished requests in a service without any invariants.
  */
-export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
+export const CHECK: Subcommand<Request & CheckRequest & JunitOptions & { readonly isLast: boolean }> = {
   name: 'check',
   about: 'find races and half-finished requests in a service, without invariants',
   positionals: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
@@ -49,6 +52,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
       'with --in-place: end tests after this long without a request or output (default: 10m)',
     ],
     ['--accept', "add the findings' causes to check.yaml beside the system, so that only new ones fail"],
+    ['--last', 'run nothing, and apply --accept, --verbose or --json to the result of the last check'],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
   accepts: ['system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep', 'requireComplete', ...OUTPUT_OPTIONS],
@@ -95,14 +99,26 @@ incomplete, with --require-complete or with requireComplete: true in check.yaml.
     out: outOf(raw),
     junit: junitOf(raw),
     accepts: own['accept'] === true,
+    isLast: isLastOf({ positionals, own, raw }),
     keeps: raw.keep === true,
     inPlace: inPlaceOptionsOf({ positionals, own, raw }),
   }),
   inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
   async execute(request, show, host) {
+    if (request.isLast) {
+      const last = lastCheck(request.out, request.accepts, host.directory);
+      const verdict = resultOf(last, last.requiresComplete || show.requiresComplete);
+      if (show.json) show.document({ ...last.document, verdict });
+      else show.lines(show.quiet ? last.quiet : request.verbose === true ? last.verbose : last.summary);
+      return EXIT[verdict];
+    }
+    // A check that ends with an error must not leave an earlier result as the last one.
+    const earlier = resolve(host.directory, lastCheckFile(request.out));
+    if (existsSync(earlier)) rmSync(earlier);
     show.suiteSoFar(() => emptySuite(CHECK_SUITE));
     const found = await check(request, host);
     const report = { ...found, requiresComplete: found.requiresComplete || show.requiresComplete };
+    storeCheck(report, request.out, host.directory);
     show.suite(() => checkSuite(report));
     if (show.json) show.document(checkDocument(report));
     else
@@ -115,6 +131,13 @@ incomplete, with --require-complete or with requireComplete: true in check.yaml.
     return EXIT[checkResult(report)];
   },
 };
+
+function isLastOf({ positionals, own, raw }: SubcommandArguments): boolean {
+  const isRun = positionals.length > 0 || raw.junit !== undefined || raw.keep !== undefined;
+  if (own['last'] === true && isRun)
+    throw new CommandError('usage', '--last runs nothing, so it takes no test command, --junit or --keep');
+  return own['last'] === true;
+}
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
   const { inPlace, only, since, disposable, allowHost, allow, singlePass, maxSilence } = own;

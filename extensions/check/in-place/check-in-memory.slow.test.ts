@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkVerdict, unusedEntries, wideEntries } from '../check-report.ts';
+import { wideEntries } from '../check-report.ts';
+import { checkVerdict, unusedEntries } from '../check-verdict.ts';
 import type { CheckReport } from '../check-report.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from './testing/check-in-memory.ts';
 import type { Tests } from './testing/check-in-memory.ts';
@@ -120,7 +121,7 @@ describe('the findings', () => {
         },
       };
       expect((await check(sending('POST /orders'), {}, { routes })).omissions).toEqual([
-        expect.stringContaining("'unproven crash (broken)'"),
+        expect.objectContaining({ id: 'unproven crash (broken)' }),
       ]);
     }),
   );

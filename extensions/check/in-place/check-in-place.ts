@@ -7,7 +7,7 @@ import { EMPTY_COPY, LEFT_BY_STALL } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { withRelativeLines } from '../experiments/verdict/calls/reported-calls.ts';
 import { shownId } from '../experiments/verdict/finding.ts';
-import { describeLeftOut } from '../left-out.ts';
+import { leftOut } from '../experiments/lab/gap.ts';
 import { reported } from '../search/results.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
@@ -17,10 +17,10 @@ import { Explorer } from './experiments/explorer.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
 
-const STALLS = {
-  name: 'stalls',
-  text: 'a process has hung after a fault, which may be a bug of the service, of a library or of the tests',
-};
+const STALLS = leftOut(
+  'a process has hung after a fault, which may be a bug of the service, of a library or of the tests',
+  'stalls',
+);
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
@@ -112,18 +112,15 @@ async function runPasses(
   const results = explorer.results.report(isLeftByStall ? LEFT_BY_STALL : budget.whyLeft);
   const cutShort = isStopped() ? undefined : passes.whyCutShort;
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
-  const gaps = passes.stalls.length > 0 ? [STALLS] : [];
-  const leftOut = describeLeftOut({ gaps, coverage: [] }, accepted, acceptFile);
-  const unproven = [
-    ...(only === null ? explorer.failures.omissions(accepted.accept, acceptFile) : []),
-    ...leftOut.omissions,
-  ];
   // Tests that fail may have left out any route, and a view cannot name everything that they have lacked.
   const hasFailed = passes.hasAlwaysFailed && cutShort === undefined && !isStopped();
   const lacking = [
     ...(hasFailed ? [`they have failed in every run: see ${logFile}`] : []),
     ...passes.obstacles,
   ].map((text) => `what the tests may have left out, because ${text}`);
+  const notes = [...lacking, ...passes.notes];
+  const isGap = (note: string): boolean =>
+    lacking.includes(note) ? !passes.hasSucceeded : note.endsWith(EMPTY_COPY);
   return {
     system: '',
     source: 'in-place',
@@ -136,7 +133,6 @@ async function runPasses(
     ...(passes.hasChangedOriginal && { hasChangedOriginal: true }),
     ...findingsOf(explorer, request),
     ...results,
-    usedEntries: [...(results.usedEntries ?? []), ...leftOut.usedEntries],
     ...(changes !== null && { changes: changes.report(routes) }),
     uninterruptedRoutes: explorer.uninterrupted.routes,
     unracedPairs: isStopped() ? [] : explorer.unracedPairs,
@@ -144,14 +140,12 @@ async function runPasses(
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
     omissions: [
-      ...unproven,
-      ...(passes.hasSucceeded ? [] : lacking),
-      ...[...passes.notes].filter((note) => note.endsWith(EMPTY_COPY)),
+      ...(only === null ? explorer.failures.gaps(accepted.accept) : []),
+      ...(passes.stalls.length > 0 ? [STALLS] : []),
+      ...notes.filter(isGap).map((note) => leftOut(note)),
     ],
     notes: [
-      ...unproven,
-      ...lacking,
-      ...passes.notes,
+      ...notes.filter((note) => !isGap(note)),
       ...explorer.coverage.notes,
       ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []),
       ONLY_IN_SIMULATION,

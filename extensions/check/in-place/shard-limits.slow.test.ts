@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkVerdict, gapsOf } from '../check-report.ts';
+import { gapsOf } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import { check, sending } from './testing/check-in-memory.ts';
 import type { Tests } from './testing/check-in-memory.ts';
 import type { MemoryRoutes } from './testing/memory-service.ts';

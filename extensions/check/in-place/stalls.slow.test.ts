@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { plainPaint } from '../../../reports/index.ts';
-import { LEFT_BY_STALL, checkVerdict } from '../check-report.ts';
+import { LEFT_BY_STALL } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import { checkSummary } from '../report/check-summary.ts';
 import { ProbeAgenda } from './experiments/probe-agenda.ts';
 import { check, sending } from './testing/check-in-memory.ts';
@@ -46,9 +47,7 @@ it(
     const report = await check(stalling(...LINES));
     expect(ids).toContain('half-done POST /orders');
     expect(report).toMatchObject({ ids, probes });
-    expect(checkVerdict(report).undecided).toMatchObject([
-      { id: expect.stringContaining("'unchecked stalls'") as string },
-    ]);
+    expect(checkVerdict(report).undecided).toMatchObject([{ id: 'unchecked stalls' }]);
     expect(report.passes.map(({ agent }) => agent.damagedBy)).toEqual([
       'POST /visits',
       null,
@@ -73,7 +72,7 @@ it(
     const report = await check(stalling(...LINES), { isSinglePass: true });
     const summary = checkSummary(report, plainPaint, false).join(' ').replace(/\s+/g, ' ');
     expect(summary).toMatch(/INCOMPLETE .* ended the process of \S+1.test.js, .* with POST \/visits/);
-    expect(summary).toMatch(/did not run: \S+2.test.js, \S+3.test.js tried/);
+    expect(summary).toMatch(/did not run: \S+2.test.js, \S+3.test.js /);
   }),
 );
 

@@ -101,9 +101,7 @@ describe('the passes over the tests', () => {
         experiments: requests + Number(replayedAfterStall),
         cutShort: cutShort === null ? undefined : (expect.stringContaining(cutShort) as unknown),
       });
-      const notes = report.notes.filter(
-        (each) => !each.includes("'unchecked stalls'") && !each.includes(FAILED),
-      );
+      const notes = report.notes.filter((each) => !each.includes(FAILED));
       expect(notes.slice(0, -1)).toEqual(note === null ? [] : [expect.stringContaining(note)]);
     }),
   );
@@ -137,7 +135,9 @@ describe('the passes over the tests', () => {
   it(
     'leave the check incomplete unless one of them succeeds, whatever the tests have lacked',
     inVirtualTime(async () => {
-      expect((await check(scripted([1], [1]))).omissions).toEqual([expect.stringContaining(FAILED)]);
+      expect((await check(scripted([1], [1]))).omissions).toMatchObject([
+        { text: expect.stringContaining(FAILED) as string },
+      ]);
       expect((await check(scripted([1], [1, SUCCEEDS]))).omissions).toEqual([]);
       expect((await check(scripted([1], [1, { exit: null }]))).omissions).toEqual([]);
     }),

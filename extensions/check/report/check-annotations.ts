@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { plainPaint, printable } from '../../../reports/index.ts';
 import type { Host } from '../../../runner/host/host.ts';
-import { checkVerdict } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import type { CheckReport, MajorFinding } from '../check-report.ts';
 import { checkSummary } from './check-summary.ts';
 import { groupFindings } from './finding-groups.ts';

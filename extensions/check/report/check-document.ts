@@ -1,13 +1,14 @@
-import { checkResult, checkVerdict, excusedFindings } from '../check-report.ts';
+import { excusedFindings } from '../check-report.ts';
+import { checkResult, checkVerdict } from '../check-verdict.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { routeNameOf } from '../experiments/probes/probe.ts';
 import { mechanismOf } from './finding-lines.ts';
 
 /** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {
-  const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables, notes } =
+  const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables } =
     report;
-  const acceptable = [...new Set(checkVerdict(report).undecided.flatMap(({ entry }) => entry ?? []))];
+  const acceptable = [...new Set(checkVerdict(report).undecided.flatMap(({ id }) => id ?? []))];
   const excused = excusedFindings(report);
   return {
     schema: 1,
@@ -39,7 +40,7 @@ export function checkDocument(report: CheckReport): object {
     ...(report.untestedRoutes !== undefined && { untestedRoutes: report.untestedRoutes }),
     ...(report.missingHosts?.[0] !== undefined && { missingHosts: report.missingHosts }),
     backgroundTables,
-    notes,
+    notes: [...(report.omissions ?? []).map(({ text }) => text), ...report.notes],
     partlyChecked: report.partlyChecked,
     ...(report.possibleLimits?.[0] !== undefined && { possibleLimits: report.possibleLimits }),
     ...(report.uninterruptedRoutes?.[0] !== undefined && { uninterruptedRoutes: report.uninterruptedRoutes }),

@@ -1,6 +1,7 @@
 import { completedOutcome, plainPaint } from '../../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../../reports/index.ts';
-import { ORIGINALS, checkVerdict } from '../check-report.ts';
+import { ORIGINALS } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import type { CheckReport } from '../check-report.ts';
 import { routeNameOf } from '../experiments/probes/probe.ts';
 import { checkSummary, checkVerdictLine } from './check-summary.ts';
@@ -19,10 +20,7 @@ export function checkSuite(report: CheckReport): JunitSuite {
     outcome,
   });
   const message = checkVerdictLine(report, plainPaint);
-  const completed = completedOutcome(checkVerdict(report), report.requiresComplete, {
-    message,
-    text: output,
-  });
+  const completed = completedOutcome(checkVerdict(report), report.requiresComplete, message, output);
   const reasons = new Map([
     ...[...unchecked, ...partlyChecked].map(({ route, reason }) => [route, reason] as const),
     ...unprovenRoutes.map((route) => [route, 'it has a finding that is not proven'] as const),

@@ -1,7 +1,9 @@
-import { checkVerdict } from '../check-report.ts';
 import { expect, it } from 'vitest';
+import { leftOut } from '../experiments/lab/gap.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import { plainPaint } from '../../../reports/index.ts';
-import { OUT_OF_TIME, checkResult } from '../check-report.ts';
+import { OUT_OF_TIME } from '../check-report.ts';
+import { checkResult } from '../check-verdict.ts';
 import type { CheckReport } from '../check-report.ts';
 import type { PlannedProbe } from '../experiments/plan/plan-probes.ts';
 import type { Probe, ProbeEnd } from '../experiments/probes/probe.ts';
@@ -101,7 +103,7 @@ it.each<[string, CheckReport, string, string]>([
 });
 
 it('is incomplete if the copy of a Redis database has started empty', () => {
-  expect(summaryOf(reportOf({ 'PUT /a': RAN }, { omissions: ['keys'] }))).toMatch(/^INCOMPLETE/);
+  expect(summaryOf(reportOf({ 'PUT /a': RAN }, { omissions: [leftOut('keys')] }))).toMatch(/^INCOMPLETE/);
 });
 
 it.each([

@@ -1,23 +1,15 @@
-import { shownId } from '../experiments/verdict/finding.ts';
 import { count, duration, formatCount, printable } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
-import {
-  LEFT_BY_STALL,
-  OUT_OF_EXPERIMENTS,
-  OUT_OF_TIME,
-  checkVerdict,
-  doubtfulFindings,
-  doubtfulTables,
-  entriesOfGap,
-  gapsOf,
-  wideEntries,
-} from '../check-report.ts';
-import type { CheckReport, UncheckedRoute } from '../check-report.ts';
-import { nodeFor } from '../../programs/api/simulation.ts';
-import { groupFindings } from './finding-groups.ts';
-import { findingLines, table } from './finding-lines.ts';
 import { entryLiteral } from '../../../reports/text/accepted-texts.ts';
 import { outcomeLabel } from '../../../reports/verdict/verdict-texts.ts';
+import { UNMET } from '../../../sim/checks/property/claim.ts';
+import type { Claim } from '../../../sim/index.ts';
+import { gapsOf, wideEntries } from '../check-report.ts';
+import type { CheckReport } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
+import { NOT_CHECKED } from '../experiments/lab/gap.ts';
+import { groupFindings } from './finding-groups.ts';
+import { findingLines, table } from './finding-lines.ts';
 
 const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
   tests: 'of the tests',
@@ -27,30 +19,11 @@ const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
   requests: 'of the system',
 };
 
-/** The maximum number of reasons for unchecked routes that the summary lists without `--verbose`. */
-const MAX_UNCHECKED = 8;
+/** The maximum number of gaps of one kind that the summary lists without `--verbose`. */
+const MAX_GAPS = 8;
 
 /** Likewise, for the entries that would accept gaps. */
 const MAX_ENTRIES = 3;
-
-/** The option that raises the budget for which a reason stands. */
-const BUDGET_OPTIONS: Readonly<Record<string, string>> = {
-  [OUT_OF_TIME]: '--for',
-  [OUT_OF_EXPERIMENTS]: '--experiments',
-};
-
-function budgetReasonOf(routes: readonly UncheckedRoute[]): string | undefined {
-  return routes.find(({ reason }) => Object.hasOwn(BUDGET_OPTIONS, reason))?.reason;
-}
-
-function whyVacuous({ unchecked, cutShort }: CheckReport): string {
-  if (cutShort !== undefined) return 'the tests did not run to their end';
-  if (unchecked.length === 0) return 'no request changes data';
-  const reason = budgetReasonOf(unchecked);
-  return reason === undefined
-    ? 'no route that changes data could be checked'
-    : `${reason} before any route was checked: raise ${BUDGET_OPTIONS[reason]}`;
-}
 
 /** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
@@ -76,78 +49,28 @@ function changeLines(report: CheckReport): string[] {
   ];
 }
 
-function cutShortLines({ cutShort, filesNotRun = [] }: CheckReport): string[] {
-  if (cutShort === undefined) return [];
-  return filesNotRun.length === 0
-    ? [cutShort]
-    : [cutShort, `these test files did not run: ${filesNotRun.join(', ')}`];
+/** Returns the first lines, and says how many more `--verbose` has. */
+function firstLines(lines: readonly string[], max: number, isVerbose: boolean): readonly string[] {
+  return isVerbose || lines.length <= max
+    ? lines
+    : [...lines.slice(0, max), `${count(lines.length - max)} more (--verbose)`];
 }
 
-/** A route or a pair of routes under `not checked`, as the summary names it. */
-interface Omission {
-  readonly name: string;
-  readonly reason: string;
-}
-
-/** One line for each reason, or with `isVerbose` for each entry. `noun` says what the names stand for. */
-function linesByReason(entries: readonly Omission[], noun: string, isVerbose: boolean): string[] {
-  const namesByReason = new Map<string, string[]>();
-  for (const { name, reason } of entries) namesByReason.getOrInsert(reason, []).push(name);
-  return [...namesByReason].flatMap(([reason, names]) =>
-    isVerbose || names.length === 1
-      ? names.map((name) => `${name}: ${reason}`)
-      : `${names[0]} and ${formatCount(names.length - 1, `more ${noun}`)}: ${reason}`,
-  );
-}
-
-/** One line for each reason why something was not checked. */
-function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
-  const {
-    unchecked,
-    partlyChecked,
-    possibleLimits = [],
-    uninterruptedRoutes = [],
-    unracedPairs = [],
-    probes,
-  } = report;
-  const isOpen = (gap: UncheckedRoute): boolean =>
-    !entriesOfGap(gap).some((entry) => report.accept?.includes(entry));
-  const marked = (routes: readonly UncheckedRoute[], suffix: string): Omission[] =>
-    routes.map(({ route, reason }) => ({ name: route + suffix, reason }));
-  const routes = [
-    ...marked(unchecked.filter(isOpen), ''),
-    ...marked(
-      partlyChecked.filter(isOpen).filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)),
-      ' (in part)',
-    ),
-    ...marked(possibleLimits, ' (if it has a limit)'),
-    ...marked(uninterruptedRoutes, ' (some faults)'),
-  ];
-  const pairs = unracedPairs.map(({ routes: [a, b], reason }) => ({ name: `${a} against ${b}`, reason }));
-  const lines = [...linesByReason(routes, 'route', isVerbose), ...linesByReason(pairs, 'pair', isVerbose)];
-  const listed = isVerbose ? lines : lines.slice(0, MAX_UNCHECKED);
-  const option = BUDGET_OPTIONS[budgetReasonOf([...unchecked, ...partlyChecked]) ?? OUT_OF_TIME];
-  return [
-    ...listed,
-    ...(listed.length < lines.length
-      ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`]
-      : []),
-    ...(probes.left === 0 || gapsOf(report).some(({ reason }) => reason === LEFT_BY_STALL)
-      ? []
-      : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
-    ...(report.mayHaveChangedOriginal === true
-      ? ['whatever has reached an original database (see the warning)']
-      : []),
-    ...report.notes,
-  ];
-}
-
-function missingHostLines({ missingHosts = [], system }: CheckReport): string[] {
-  return missingHosts.flatMap((missing) =>
-    [
-      `${missing.host}:${missing.port} is called, but not simulated; add it to the nodes in ${system}:`,
-      `  ${nodeFor(missing)},`,
-    ].map((line) => printable(line)),
+/** Describes the gaps of one kind. Without `isVerbose`, those with the same reason share a line. */
+function gapLines(gaps: readonly Claim[], isVerbose: boolean): readonly string[] {
+  const groups = Map.groupBy(gaps, (gap) => (isVerbose ? gap : (gap.reason ?? gap)));
+  const lines = [...groups.values()].flatMap(([first, ...others]) => {
+    const { text = '', reason, remedy } = first ?? {};
+    const names = others.length === 0 ? text : `${text} and ${count(others.length)} more`;
+    return [
+      reason === undefined ? text : `${names}: ${reason}`,
+      ...(remedy === undefined ? [] : [`  ${remedy}`]),
+    ];
+  });
+  return firstLines(
+    lines.map((line) => printable(line)),
+    MAX_GAPS,
+    isVerbose,
   );
 }
 
@@ -169,7 +92,7 @@ export function warningLines({ warnings = [] }: CheckReport, paint: Paint): stri
 /** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const extent = extentOf(report);
-  const { outcome } = checkVerdict(report);
+  const { outcome, untested } = checkVerdict(report);
   switch (outcome) {
     case 'violated': {
       const damage = report.hasChangedOriginal === true ? 'an original database has changed; ' : '';
@@ -178,52 +101,24 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':
-      return `${paint.bold(outcomeLabel(outcome, paint))}  ${whyVacuous(report)}`;
+      return `${paint.bold(outcomeLabel(outcome, paint))}  ${untested[0]?.text}`;
     case 'incomplete':
     case 'passed':
       return `${paint.bold(outcomeLabel(outcome, paint))}  no new major finding${extent}`;
   }
 }
 
-/** What only the user can decide, each with its declaration. */
-function undecidedLines(report: CheckReport): string[] {
-  const { acceptFile } = report;
-  return [
-    ...doubtfulTables(report)
-      .filter((name) => checkVerdict(report).undecided.some(({ id }) => id === name))
-      .map(
-        (name) =>
-          `a request reports success although its row in ${name} is lost. If nothing relies on that table, list it under ignore in ${acceptFile}`,
-      ),
-    ...doubtfulFindings(report).map(
-      (finding) =>
-        `${shownId(finding)}: ${finding.cause ?? 'a minor finding that clients would notice'} (--verbose). If it is harmless, list this id under accept in ${acceptFile}`,
-    ),
-    ...wideEntries(report).map(
-      ({ entry, causeIds }) =>
-        `the entry '${entry}' would also accept a new crash with that error. Replace it in ${acceptFile} with: ${causeIds.join('; ')}`,
-    ),
-  ];
-}
-
 /** The entries that would accept the gaps of a check. */
-function entryLines(report: CheckReport, isVerbose: boolean): string[] {
-  const entries = [...new Set(checkVerdict(report).undecided.flatMap(({ entry }) => entry ?? []))];
-  const listed = isVerbose ? entries : entries.slice(0, MAX_ENTRIES);
-  if (entries.length === 0) return [];
-  return [
-    `to accept a gap, add its entry with a reason under accept in ${report.acceptFile}:`,
-    ...listed.map((entry) => `- ${entryLiteral(entry)}`),
-    ...(listed.length < entries.length
-      ? [`${formatCount(entries.length - listed.length, 'more entry', 'more entries')} (--verbose)`]
-      : []),
-  ];
+function entryLines({ acceptFile }: CheckReport, gaps: readonly Claim[], isVerbose: boolean): string[] {
+  const entries = [...new Set(gaps.flatMap(({ id }) => (id === undefined ? [] : `- ${entryLiteral(id)}`)))];
+  const advice = `to accept a gap, add its entry with a reason under accept in ${acceptFile}:`;
+  return entries.length === 0 ? [] : [advice, ...firstLines(entries, MAX_ENTRIES, isVerbose)];
 }
 
 /** What the accept file has set aside, what `--accept` has added to it, and what it no longer needs. */
 function acceptedLines(report: CheckReport): string[] {
   const { accepted, covered, acceptFile, addedEntries = [], unusedEntries = [] } = report;
-  const gaps = new Set(checkVerdict(report).accepted.map(({ entry }) => entry));
+  const gaps = new Set(checkVerdict(report).accepted.map(({ id }) => id));
   return [
     ...(accepted.length === 0 ? [] : [`${formatCount(accepted.length, 'finding')} in ${acceptFile}`]),
     ...addedEntries.map((entry) => `added: ${entry}`),
@@ -237,74 +132,62 @@ function acceptedLines(report: CheckReport): string[] {
   ];
 }
 
-/** Formats the findings, followed by the heading and by what was and was not checked. */
+/** Formats the findings and the heading. What counts against the check follows first, and then what does not. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
-  const { findings, minor, unproven, shard, logTables, acceptFile, untestedRoutes = [] } = report;
-  const named = (name: string, texts: readonly string[]): string[][] =>
-    texts.map((text, at) => [at === 0 ? name : '', text]);
-  const rows = [
-    ...named('changed', changeLines(report)),
-    ...named('stalled', report.stalls ?? []),
-    ...named('cut short', cutShortLines(report)),
+  const { findings, minor, shard, testRun, logTables, acceptFile } = report;
+  const { undecided } = checkVerdict(report);
+  const gaps = Map.groupBy(undecided, ({ kind }) => (kind === UNMET ? NOT_CHECKED : kind));
+  const others = formatCount(shard?.probesElsewhere ?? 0, 'combination');
+  const logs =
+    logTables.length === 0 ? [] : [`taken for logs, because no request reads them: ${logTables.join(', ')}`];
+  const exit = `${testRun?.exit ?? 'ended by Lockstep'}, see ${testRun?.log}`;
+  const rows: readonly (readonly [string, readonly string[]])[] = [
+    ...[...gaps].map(([kind, alike]) => {
+      // A long list of routes must not crowd out the other gaps.
+      const parts = [...Map.groupBy(alike, ({ reason }) => reason === undefined).values()];
+      return [kind, parts.flatMap((part) => gapLines(part, isVerbose))] as const;
+    }),
+    ['stalled', report.stalls ?? []],
+    ['accept', entryLines(report, undecided, isVerbose)],
+    [
+      'next',
+      findings.length === 0
+        ? []
+        : [`fix them, or add their causes to ${acceptFile} with: check --last --accept`],
+    ],
     [
       'tried',
-      `${formatCount(report.experiments, 'experiment')} with the ${formatCount(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
+      [
+        `${formatCount(report.experiments, 'experiment')} with the ${formatCount(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
+      ],
     ],
-    ...named(
-      'shard',
-      shard === null
-        ? []
-        : [
-            `${shard.number}/${shard.of}; the others start with ${formatCount(shard.probesElsewhere, 'combination')}`,
-          ],
-    ),
-    ...named(
+    ['changed', changeLines(report)],
+    ['shard', shard === null ? [] : [`${shard.number}/${shard.of}; the others start with ${others}`]],
+    [
       'minor',
       minor.length === 0
         ? []
-        : [
-            `${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`,
-            ...(logTables.length === 0
-              ? []
-              : [`taken for logs, because no request reads them: ${logTables.join(', ')}`]),
-          ],
-    ),
-    ...named('accepted', acceptedLines(report)),
-    ...named('undecided', undecidedLines(report)),
-    ...named(
-      'unproven',
-      unproven.map(
-        (id) =>
-          `${id}: ${report.isInterrupted ? 'no time was left to prove it' : `it did not appear again in a ${report.source === 'in-place' ? 'second run' : 'new world'}`}`,
-      ),
-    ),
-    ...named(
+        : [`${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`, ...logs],
+    ],
+    ['accepted', acceptedLines(report)],
+    [
       'tests',
-      report.testRun === undefined
+      testRun === undefined
         ? []
-        : [
-            `their result is ignored, because experiments can make a correct test fail (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
-          ],
-    ),
-    ...named(
-      report.cutShort === undefined ? 'no test' : 'not reached',
-      untestedRoutes.length === 0 ? [] : [untestedRoutes.join(', ')],
-    ),
-    ...named('not checked', notCheckedLines(report, isVerbose)),
-    ...named('missing host', missingHostLines(report)),
-    ...named('accept', entryLines(report, isVerbose)),
-    ...named('not compared', notComparedLines(report)),
-    ...named(
-      'next',
-      findings.length === 0 ? [] : [`fix them, or add their causes to ${acceptFile} with --accept`],
-    ),
+        : [`their result is ignored, because experiments can make a correct test fail (${exit})`],
+    ],
+    ['not compared', notComparedLines(report)],
+    ['notes', report.notes],
   ];
   return [
     ...warningLines(report, paint),
-    ...[...groupFindings(findings), ...groupFindings(isVerbose ? minor : [])].flatMap(
-      ([finding, ...others]) => findingLines(finding, paint, isVerbose, others),
+    ...[...groupFindings(findings), ...groupFindings(isVerbose ? minor : [])].flatMap(([finding, ...alike]) =>
+      findingLines(finding, paint, isVerbose, alike),
     ),
     checkVerdictLine(report, paint),
-    ...table(rows, paint),
+    ...table(
+      rows.flatMap(([name, texts]) => texts.map((text, at) => [at === 0 ? name : '', text])),
+      paint,
+    ),
   ];
 }

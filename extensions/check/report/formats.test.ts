@@ -124,24 +124,24 @@ it('summarizes only the parts that a report has', () => {
 
     FAILED  1 finding; checked 5 of 7 routes and 7 of 11 combinations
       cut short     the tests hung
+      unproven      hang PUT /d: it did not appear again in a second run
+      not checked   PUT /x and 1 more: it fails
+                    PUT /b (in part): a rate limit
+                    3 combinations, the least promising: raise --experiments
+      accept        to accept a gap, add its entry with a reason under accept in check.yaml:
+                    - { failure: "unproven hang PUT /d", reason: "" }
+                    - { failure: "unchecked PUT /x, it fails", reason: "" }
+                    - { failure: "unchecked PUT /y, it fails", reason: "" }
+                    1 more (--verbose)
+      next          fix them, or add their causes to check.yaml with: check --last --accept
       tried         9 experiments with the 2 requests of the tests, in 5 ms
       shard         1/2; the others start with 6 combinations
       minor         1 finding (--verbose)
                     taken for logs, because no request reads them: audit
       accepted      1 finding in check.yaml
-      unproven      hang PUT /d: it did not appear again in a second run
       tests         their result is ignored, because experiments can make a correct test fail (ended by Lockstep, see tests.log)
-      not checked   PUT /x and 1 more route: it fails
-                    PUT /b (in part): a rate limit
-                    3 combinations, the least promising: raise --experiments
-                    a note
-      accept        to accept a gap, add its entry with a reason under accept in check.yaml:
-                    - { failure: "unchecked PUT /x, it fails", reason: "" }
-                    - { failure: "unchecked PUT /y, it fails", reason: "" }
-                    - { failure: "unchecked PUT /b, a rate limit", reason: "" }
-                    1 more entry (--verbose)
       not compared  tables that change without requests: jobs
-      next          fix them, or add their causes to check.yaml with --accept"
+      notes         a note"
   `);
   expect(summaryOf({ ...FULL, source: 'flow' })).toContain('did not appear again in a new world');
   expect(summaryOf({ ...FULL, logTables: [] })).not.toContain('taken for logs');
@@ -152,9 +152,9 @@ it('shows all calls, minor findings, routes and reasons only with --verbose', ()
   const report = { ...FULL, unchecked: [...FULL.unchecked, ...more] };
   const details = ['select 1', 'PUT /e', 'PUT /y:', 'a rate limit'];
   const shown = (isVerbose: boolean): string[] =>
-    [...details, ' 1 more reason'].filter((text) => summaryOf(report, isVerbose).includes(text));
+    [...details, ' 1 more (--verbose)'].filter((text) => summaryOf(report, isVerbose).includes(text));
   expect({ brief: shown(false), verbose: shown(true) }).toEqual({
-    brief: [' 1 more reason'],
+    brief: [' 1 more (--verbose)'],
     verbose: details,
   });
 });

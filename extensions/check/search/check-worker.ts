@@ -38,7 +38,7 @@ export class CheckWorker {
   /** This count and the lists below cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
-  private observed: Pick<TaskResponse, 'missingHosts' | 'omissions' | 'gaps' | 'failures' | 'coverage'> = {};
+  private observed: Pick<TaskResponse, 'missingHosts' | 'gaps' | 'failures' | 'coverage'> = {};
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -135,7 +135,6 @@ export class CheckWorker {
     this.experiments += lab.experiments;
     this.observed = {
       missingHosts: [...lab.tap.missingHosts.values()],
-      omissions: lab.omissions,
       gaps: lab.gaps,
       failures: kind === 'flow' ? [] : failures,
       coverage: lab.declared.coverage,

@@ -1,4 +1,4 @@
-import type { Gap } from '../experiments/lab/gap.ts';
+import type { Claim } from '../../../sim/checks/property/claim.ts';
 import { addCoverage } from '../experiments/lab/property-coverage.ts';
 import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { MissingHost } from '../../programs/api/simulation.ts';
@@ -39,9 +39,8 @@ export class Dispatcher {
   /** The variables that the service gets in new worlds, besides those of the system. */
   variables: Readonly<Record<string, string>> = {};
   readonly failures = new SeenFailures();
-  private readonly allGaps = new Map<string, Gap>();
+  private readonly allGaps = new Map<Claim['id'], Claim>();
   private readonly missing = new Map<string, MissingHost>();
-  private readonly omitted = new Set<string>();
   private readonly covered = new Map<string, PropertyCoverage>();
   private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
@@ -66,18 +65,13 @@ export class Dispatcher {
     return [...this.missing].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
   }
 
-  /** The omissions of all tasks, sorted. */
-  get omissions(): readonly string[] {
-    return [...this.omitted].sort();
+  /** The gaps that any task has reported, sorted by text. */
+  get gaps(): readonly Claim[] {
+    return [...this.allGaps.values()].sort((a, b) => (a.text < b.text ? -1 : 1));
   }
 
-  /** The gaps that any task has reported, sorted by name. */
-  get gaps(): readonly Gap[] {
-    return [...this.allGaps.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
-  }
-
-  addGaps(gaps: readonly Gap[]): void {
-    for (const gap of gaps) this.allGaps.getOrInsert(gap.name, gap);
+  addGaps(gaps: readonly Claim[]): void {
+    for (const gap of gaps) this.allGaps.getOrInsert(gap.id, gap);
   }
 
   /** What all tasks have checked of the system's own properties, sorted by id. */
@@ -187,14 +181,12 @@ export class Dispatcher {
     experiments,
     startMs,
     missingHosts = [],
-    omissions = [],
     gaps = [],
     failures = [],
     coverage = [],
   }: TaskResponse): void {
     const { progress, host } = this.settings;
     for (const each of missingHosts) this.missing.set(`${each.host}:${each.port}`, each);
-    for (const each of omissions) this.omitted.add(each);
     this.addGaps(gaps);
     for (const each of failures) this.failures.add(each);
     for (const each of coverage) addCoverage(this.covered, each);

@@ -1,3 +1,4 @@
+import { leftOut } from '../experiments/lab/gap.ts';
 import { formatStatus, isMeantToChange, isSuccess } from '../experiments/flow/step.ts';
 import type { Dialogue, Snapshot, Step } from '../experiments/flow/step.ts';
 import type { ProbeEnd, Subject } from '../experiments/probes/probe.ts';
@@ -151,7 +152,7 @@ export class Search {
         if (response.startMs === 0) expectDone(response);
         if (response.failure !== null)
           this.dispatcher.addGaps([
-            { name: 'idle time', text: `the idle service was not watched: ${response.failure.message}` },
+            leftOut(`the idle service was not watched: ${response.failure.message}`, 'idle time'),
           ]);
         this.background = response.done?.result ?? this.background;
         if (this.background.hasFailure === true) this.suspect(first, first.before);

@@ -1,4 +1,5 @@
-import { UNDER_ACCEPT, UNPROVEN } from '../check-report.ts';
+import type { Claim } from '../../../sim/index.ts';
+import { unproven } from '../check-report.ts';
 import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
 import { crashId } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
@@ -29,16 +30,15 @@ export class SeenFailures {
     for (const property of covered) this.explained.add(violationName(property));
   }
 
-  /** One sentence for each failure that neither a finding nor an entry of the accept file stands for. */
-  omissions(accept: readonly string[], acceptFile: string): readonly string[] {
+  /** A gap for each failure that neither a finding nor an entry of the accept file for a finding stands for. */
+  gaps(accept: readonly string[]): readonly Claim[] {
+    const remedy = "It may only be because Lockstep restores the data, and not the service's memory.";
     return [...this.seen]
-      .filter(
-        ([name]) => !this.explained.has(name) && !accept.includes(name) && !accept.includes(UNPROVEN + name),
-      )
-      .map(
-        ([name, text]) =>
-          `${text}, but no experiment has reproduced that. If it is only because Lockstep restores the data and not the service's memory, list '${UNPROVEN}${name}'${UNDER_ACCEPT}${acceptFile}`,
-      )
-      .sort();
+      .filter(([name]) => !this.explained.has(name) && !accept.includes(name))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([name, text]) => ({
+        ...unproven(name, `${text}, but no experiment has reproduced that`),
+        remedy,
+      }));
   }
 }

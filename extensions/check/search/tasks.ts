@@ -1,6 +1,6 @@
 import type { Dialogue, Snapshot, Step } from '../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../experiments/probes/probe.ts';
-import type { Gap } from '../experiments/lab/gap.ts';
+import type { Claim } from '../../../sim/checks/property/claim.ts';
 import type { SeenFailure } from '../experiments/lab/seen-failure.ts';
 import type { PropertyCoverage } from '../experiments/lab/property-coverage.ts';
 import type { IdleBehaviour, Survey } from '../experiments/probes/survey.ts';
@@ -88,9 +88,8 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly findings: readonly CheckFinding[];
   /** The hosts that requests have failed to find in the task's simulation. */
   readonly missingHosts?: readonly MissingHost[];
-  /** One sentence for each thing in that simulation that leaves the check incomplete, such as a missing addon. */
-  readonly omissions?: readonly string[];
-  readonly gaps?: readonly Gap[];
+  /** What leaves the check incomplete in that simulation, such as a missing addon. */
+  readonly gaps?: readonly Claim[];
   /** The crashes and violations during the task. Those of a flow are in its steps. */
   readonly failures?: readonly SeenFailure[];
   /** What that simulation has checked of the system's own properties. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { writeTree } from '../../../platform/testing/temporary-project.ts';
-import { checkVerdict } from '../check-report.ts';
+import { checkVerdict } from '../check-verdict.ts';
 import type { CheckReport } from '../check-report.ts';
 import { USUAL_SYSTEM, check } from '../check.ts';
 
@@ -85,6 +85,9 @@ export async function checked({
   return {
     ...report,
     sandbox,
+    omissions: (report.omissions ?? []).flatMap(({ id = '', text }) =>
+      report.accept?.includes(id) ? [] : `${text} '${id}'`,
+    ),
     verdict: checkVerdict(report).outcome,
     ids: report.findings.map(({ id }) => id),
   };

@@ -10,9 +10,9 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Dialect } from './dialect.ts';
 import { mariadbDialect } from './mariadb-dialect.ts';
 import { postgresDialect } from './postgres-dialect.ts';
-import { recordObligation } from '../properties/audit/node-obligations.ts';
-import { doubt, warning } from '../../../sim/checks/property/obligations.ts';
-import type { ObligationResult } from '../../../sim/index.ts';
+import { recordClaim } from '../properties/audit/node-claims.ts';
+import { gap, warning } from '../../../sim/checks/property/claim.ts';
+import type { Claim } from '../../../sim/index.ts';
 
 /** The connection parameters of the database that a migration changes. */
 export interface DatabaseTarget {
@@ -79,7 +79,7 @@ export function sqlMigrator(
       const inSchema = server !== undefined && isProgram(server) ? (server.schemaFiles?.() ?? []) : [];
       program.hasLoaded = true;
       const pending = files.filter(({ file }) => !inSchema.includes(file));
-      if (pending.length === 0) recordObligation((name) => idleMigration(name, isUpgrade));
+      if (pending.length === 0) recordClaim((name) => idleMigration(name, isUpgrade));
       attemptMigration(program, database, () => queries(pending, program.name, database));
       return {};
     },
@@ -87,11 +87,11 @@ export function sqlMigrator(
 }
 
 /** A release need not have a new migration. Without an earlier release, the node never had anything to apply. */
-function idleMigration(node: string, isUpgrade: boolean): ObligationResult {
+function idleMigration(node: string, isUpgrade: boolean): Claim {
   const id = `the migration ${node}`;
   if (isUpgrade) return warning(id, 'has no file that the earlier release lacks');
   const remedy = "Pass --upgrade-from, or leave the new files out of the database's schema.";
-  return doubt(id, "because the database's schema has already applied all of its files", remedy);
+  return gap(id, "because the database's schema has already applied all of its files", remedy);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
 import { runningPrograms } from './running-nodes.ts';
@@ -21,18 +22,14 @@ export function nodesWithBacklog(view: WorldView<ProcessTypes>, window = PROGRES
  */
 export function backlogs(): RunObserver<ProcessTypes> {
   let nodes: readonly string[] = [];
-  return {
-    watches: [
-      (view) => ({
-        onEnd() {
-          // The requests that a fault has held up are completed as the recovery begins, and are no backlog at its end.
-          nodes = nodesWithBacklog(view, Math.min(PROGRESS_WINDOW, (view.now - view.recoveryFrom) / 2));
-        },
-      }),
-    ],
-    findings() {
-      const text = `${nodes.join(', ')} still had a backlog of requests when the run ended`;
-      return nodes.length === 0 ? {} : { findings: [{ kind: 'backlog', subjects: nodes, text }] };
+  return findingsObserver((view) => ({
+    onEnd() {
+      // The requests that a fault has held up are completed as the recovery begins, and are no backlog at its end.
+      nodes = nodesWithBacklog(view, Math.min(PROGRESS_WINDOW, (view.now - view.recoveryFrom) / 2));
     },
-  };
+    found() {
+      const text = `${nodes.join(', ')} still had a backlog of requests when the run ended`;
+      return nodes.length === 0 ? [] : [{ kind: 'backlog', subjects: nodes, text }];
+    },
+  }));
 }

@@ -1,12 +1,5 @@
-import type {
-  Finding,
-  Monitor,
-  NodeIndex,
-  ObligationResult,
-  ProcessTypes,
-  RunObserver,
-  WorldView,
-} from '../../../sim/index.ts';
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
+import type { Claim, Finding, NodeIndex, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
 import type { UnsimulatedNote } from '../go/linux/linux-process.ts';
 import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
@@ -14,8 +7,7 @@ import type { AddonNote } from '../runtime/addons/load-addon.ts';
 import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { isTolerated } from '../runtime/tolerated-errors.ts';
-import { doubt } from '../../../sim/checks/property/obligations.ts';
-import type { Audit } from '../../../sim/runs/results/audit.ts';
+import { gap } from '../../../sim/checks/property/claim.ts';
 
 type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
 
@@ -35,23 +27,22 @@ const UNSIMULATED_HINT =
  */
 export function caughtRefusals(): RunObserver<ProcessTypes> {
   const findings = new Map<string, Finding>();
-  return {
-    watches: [(view) => refusalMonitor(view, findings)],
-    findings: () => (findings.size === 0 ? {} : { findings: [...findings.values()] }),
-  };
+  return findingsObserver((view) => ({
+    onNote(node, observed) {
+      for (const each of refusalToReport(view, node, observed)) findings.set(each.text, each);
+    },
+    found: () => [...findings.values()],
+  }));
 }
 
-/** Returns a monitor that adds each refusal to `findings`, by its text. */
-export function refusalMonitor(
+/** Like {@link refusalIn}, but without the commands whose callers expect that they may be missing. */
+export function refusalToReport(
   view: WorldView<ProcessTypes>,
-  findings: Map<string, Finding>,
-): Monitor<ProcessTypes> {
-  return {
-    onNote(node, observed) {
-      const finding = refusalIn(view, node, observed);
-      if (finding !== null && (observed as CommandNote).isProbe !== true) findings.set(finding.text, finding);
-    },
-  };
+  node: NodeIndex,
+  observed: unknown,
+): Finding[] {
+  const finding = refusalIn(view, node, observed);
+  return finding === null || (observed as CommandNote).isProbe === true ? [] : [finding];
 }
 
 /** Returns what a note says that a program has lacked, unless the program tolerates that. */
@@ -65,24 +56,15 @@ export function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observ
   return { kind: note.kind, subjects: [name], text, remedy: hint };
 }
 
-/**
- * Doubts a program that has continued without something which it may have on a real machine, because it has then run
- * other code.
- */
-export function refusalDoubts(findings: readonly Finding[]): readonly ObligationResult[] {
+/** A program that has continued without something which it may have on a real machine has run other code. */
+export function refusalGaps(findings: readonly Finding[]): readonly Claim[] {
+  const remedy = "If it behaves in the same way without that, name it in the program's option tolerate.";
   return findings
     .filter(({ kind }) => KINDS.has(kind))
     .map(({ subjects: [node], text }) =>
-      doubt(
-        `what ${node} does on a real machine`,
-        `because ${text}`,
-        "If it behaves in the same way without that, name it in the program's option tolerate.",
-      ),
+      gap(`what ${node} does on a real machine`, `because ${text}`, remedy),
     );
 }
-
-/** Adds the {@link refusalDoubts} of a run to its verdict. */
-export const refusalAudit: Audit = { results: (_result, findings) => refusalDoubts(findings) };
 
 /** What has happened, as a phrase that follows the node's name, and a hint. */
 function describe(note: RefusalNote): readonly [event: string, hint: string] {

@@ -1,5 +1,6 @@
+import { missed } from '../../../sim/checks/property/claim.ts';
 import { SECOND } from '../../../sim/index.ts';
-import type { Micros, ObligationResult, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import type { Claim, Micros, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { Connection } from '../os/tcp/connection.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
@@ -15,11 +16,11 @@ const MIN_IDLE = 30 * SECOND;
 const MIN_GROWTHS = 3;
 
 /**
- * Returns a warning for each line of a program whose open connections have grown from one quiet period to the next. A pool
+ * Returns a gap for each line of a program whose open connections have grown from one quiet period to the next. A pool
  * also grows, but only while all its connections are in use. So a connection counts only if it was opened while the earlier
  * ones had been idle for some time, and were never used again.
  */
-export function growingConnections(view: WorldView<ProcessTypes>): readonly ObligationResult[] {
+export function growingConnections(view: WorldView<ProcessTypes>): readonly Claim[] {
   return runningPrograms(view).flatMap((program) => {
     const { self } = program.kernel;
     const idle = idleConnections(view, program);
@@ -27,11 +28,13 @@ export function growingConnections(view: WorldView<ProcessTypes>): readonly Obli
     const originOf = ({ sender }: Connection): string => socketOrigin(view, self, sender);
     return groupBy(idle, (each) => `${each.peer} ${each.port} ${originOf(each)}`)
       .filter((alike) => growthsOf(alike) >= MIN_GROWTHS)
-      .map((alike) => ({
-        id: `the open connections from ${view.name(self)}${originOf(alike[0])} to ${view.name(alike[0].peer)}:${alike[0].port}`,
-        isMet: false,
-        reason: `which grow from one quiet period to the next, like a leak: ${alike.length} were left idle`,
-      }));
+      .map(({ 0: first, length }) =>
+        missed(
+          `the open connections from ${view.name(self)}${originOf(first)} to ${view.name(first.peer)}:${first.port}`,
+          `which grow from one quiet period to the next, like a leak: ${length} were left idle`,
+          'Close each connection on every path, or reuse it.',
+        ),
+      );
   });
 }
 

@@ -112,17 +112,22 @@ testExcuse(NEVER_READY, {
   withBug: () => withResponses(503, 500).end(),
 });
 
-/** A request gets a 500, and the command git is missing either during it or before it. */
-function withoutGit(isDuringRequest: boolean): MockWorld {
+/** A request gets a 500 from db, and a node lacks the command git either during it or before it. */
+function withoutGit(node: number, isDuringRequest: boolean): MockWorld {
   const world = new MockWorld(noServerErrors());
-  const lack = () => world.note(DB, { kind: 'command-missing', command: 'git', isProbe: true });
+  const lack = () => world.note(node, { kind: 'command-missing', command: 'git', isProbe: true });
   if (!isDuringRequest) lack();
   const respond = world.request(ANN, { url: '/version' });
   if (isDuringRequest) lack();
+  world.emit('onSend', DB, ANN);
   return respond({ status: 500 }).end();
 }
 
-testExcuse(NOT_SIMULATED, { alone: () => withoutGit(true), withBug: () => withoutGit(false) });
+testExcuse(NOT_SIMULATED, { alone: () => withoutGit(DB, true), withBug: () => withoutGit(DB, false) });
+
+it('a missing command does not excuse a response to which no message has led from it', () => {
+  expect(withoutGit(BOB, true).violation?.id).toBe('no-server-errors');
+});
 
 /** The final reads of ann and bob get these results, while db fails to read that key. */
 function withUnreadableNode(ofAnn: number, ofBob: number): MockWorld {

@@ -1,3 +1,4 @@
+import { missed } from '../../../sim/checks/property/claim.ts';
 import { SECOND, defineExcuse } from '../../../sim/index.ts';
 import type {
   Excuse,
@@ -160,7 +161,7 @@ export class ExitJudge implements Monitor<ProcessTypes> {
     if (seen === undefined) return;
     const reason = 'because one failed although there was no fault, and no server was unreachable';
     const remedy = `${seen}. If the program may wait for another one like this, declare that with tolerate.`;
-    this.report.obligation?.({ id: `the starts of ${this.view.name(node)}`, isMet: false, reason, remedy });
+    this.report.claim?.(missed(`the starts of ${this.view.name(node)}`, reason, remedy));
   }
 
   /**

@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import type { NodeIndex, ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import { LogTail } from './log-tail.ts';
@@ -32,26 +33,18 @@ export class NeverListenedMonitor {
 /** Warns about each program that refused every connection, and quotes its last output. */
 export function neverListened(): RunObserver<ProcessTypes> {
   const monitor = new NeverListenedMonitor();
-  let nameOf: (node: NodeIndex) => string = String;
-  return {
-    watches: [
-      (view) => {
-        nameOf = (node) => view.name(node);
-        return monitor;
-      },
-    ],
-    findings() {
-      const findings = monitor.programs().map(({ node, log }) => {
+  return findingsObserver((view) => ({
+    parts: [monitor],
+    found: () =>
+      monitor.programs().map(({ node, log }) => {
         const quoted = log.map((line) => `"${line}"`).join(', ');
         const output = log.length === 0 ? ', and printed nothing' : `; its last output: ${quoted}`;
-        const name = nameOf(node);
+        const name = view.name(node);
         return {
           kind: 'never-listened',
           subjects: [name],
           text: `${name} refused every connection${output}`,
         };
-      });
-      return findings.length === 0 ? {} : { findings };
-    },
-  };
+      }),
+  }));
 }

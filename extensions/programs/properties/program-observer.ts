@@ -1,3 +1,5 @@
+import { UNMET } from '../../../sim/checks/property/claim.ts';
+import { allObservers } from '../../../sim/runs/results/observers.ts';
 import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { backlogs } from './backlog.ts';
 import { caughtRefusals } from './caught-refusals.ts';
@@ -10,18 +12,26 @@ import { serverErrors } from './server-errors.ts';
 import { silentConnections } from './silent-connections.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { uncheckedInvariants } from './unchecked-invariants.ts';
-import { recoveryFindings } from './recovery/recovery-findings.ts';
 import { repairingRestarts } from './recovery/repairing-restarts.ts';
 import { unendedOutage } from './recovery/unended-outage.ts';
 
+/** The warnings of the ready-made properties. Unlike their other claims, these also apply to a run that is not audited. */
+const PROPERTY_WARNINGS: RunObserver<ProcessTypes> = {
+  watches: [],
+  findings: ({ claims = [] }) => ({
+    findings: claims.flatMap((each) => (each.kind === UNMET ? [] : { ...each, subjects: [] })),
+  }),
+};
+
 /** Combines the observers that collect warnings and statistics about programs for the report. */
 export function programObserver(): RunObserver<ProcessTypes> {
-  const observers = [
+  return allObservers([
     programRecords(),
     programAttempts(),
     coincidentErrors(),
+    // A seed gets one second run, and suspected restarts take precedence.
     repairingRestarts(),
-    recoveryFindings(),
+    PROPERTY_WARNINGS,
     unendedOutage(),
     neverListened(),
     caughtRefusals(),
@@ -30,23 +40,6 @@ export function programObserver(): RunObserver<ProcessTypes> {
     serverErrors(),
     unansweredRequests(),
     backlogs(),
-  ];
-  return {
-    watches: [...observers.flatMap(({ watches }) => watches), programClues],
-    findings(result) {
-      const found = observers.map((each) => each.findings(result));
-      const findings = found.flatMap((each) => each.findings ?? []);
-      // A seed gets one second run, and suspected restarts take precedence.
-      const [ends, tried, errors, restarts] = found;
-      const { counts } = found.find((each) => each.counts?.effectiveFaults !== undefined) ?? {};
-      return {
-        ...ends,
-        ...tried,
-        ...errors,
-        ...restarts,
-        ...(counts && { counts }),
-        ...(findings.length > 0 && { findings }),
-      };
-    },
-  };
+    { watches: [programClues], findings: () => ({}) },
+  ]);
 }

@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import type { Micros, ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
@@ -44,9 +45,9 @@ export function serverErrors(): RunObserver<ProcessTypes> {
       };
   };
   const ignore = (): void => {};
-  return {
-    watches: [
-      (view) => ({
+  return findingsObserver((view) => ({
+    parts: [
+      {
         onNote(node, observed) {
           const note = observed as LogNote | null;
           if (note?.kind === 'log' && note.level === 'error')
@@ -58,24 +59,22 @@ export function serverErrors(): RunObserver<ProcessTypes> {
           const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(operation.node);
           reasons.set(operation.requestEvent, reasonIn(logged.get(server), operation.requestEvent));
         }),
-      }),
-      (view) => serverErrorMonitor(view, { exercise: ignore, violate: ignore }, record),
+      },
+      serverErrorMonitor(view, { exercise: ignore, violate: ignore }, record),
     ],
-    findings() {
-      if (example === null) return {};
+    found() {
+      if (example === null) return [];
       const { response, reason, at: atMicros } = example;
       const summary =
         times === 1 ? response : `${response}; ${times} unexplained responses in this run had a 5xx status`;
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
-      return {
-        findings: [
-          { kind: 'server-error', subjects: [], text, atMicros, ...(hint !== undefined && { remedy: hint }) },
-        ],
-      };
+      return [
+        { kind: 'server-error', subjects: [], text, atMicros, ...(hint !== undefined && { remedy: hint }) },
+      ];
     },
-  };
+  }));
 }
 
 /**

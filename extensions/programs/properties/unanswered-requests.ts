@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import { NOT_MADE } from '../../../sim/format/text/measure-name.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { Micros, ProcessTypes, RunObserver } from '../../../sim/index.ts';
@@ -25,58 +26,50 @@ interface UnansweredRequest {
 export function unansweredRequests(): RunObserver<ProcessTypes> {
   let answered = 0;
   const failed: UnansweredRequest[] = [];
-  let undisturbed: UndisturbedTime | undefined;
-  return {
-    watches: [
-      (view) => {
-        const time = (undisturbed = new UndisturbedTime(view));
-        const open = new Map<string, { readonly body: { readonly url: string }; readonly at: Micros }>();
-        /** The requests whose client had a connection that its server had lost. */
-        const stale = new Set<string>();
-        return {
-          parts: [time],
-          onRequest(node, id, body, origin, sentAt) {
-            if (origin >= 0 || !isFetch(body) || isMeantToWait(view, body)) return;
-            open.set(`${node} ${id}`, { body, at: sentAt });
-            const client =
-              time.hasFault && time.holdsSince(sentAt, node) ? programOf(view.state(node)) : undefined;
-            if (client !== undefined && halfOpenConnections(view, client).length > 0)
-              stale.add(`${node} ${id}`);
-          },
-          onRespond(node, id, response, origin) {
-            const key = `${node} ${id}`;
-            const request = origin < 0 ? open.get(key) : undefined;
-            if (request === undefined) return;
-            open.delete(key);
-            // The client has reused a connection that a fault had broken, which is no failure of the server.
-            const isStale = stale.delete(key);
-            const kind = responseKind(response);
-            if (kind === NOT_MADE || !time.holdsSince(request.at, node)) return;
-            if ('status' in Object(response)) answered += 1;
-            else if (!isStale)
-              failed.push({
-                target: formatTarget(request.body) ?? '',
-                sentAt: request.at,
-                isRefused: kind === 'ECONNREFUSED',
-                cause: failed.at(-1)?.cause ?? waitsIn(view)[0],
-              });
-          },
-        };
+  return findingsObserver((view) => {
+    const time = new UndisturbedTime(view);
+    const open = new Map<string, { readonly body: { readonly url: string }; readonly at: Micros }>();
+    /** The requests whose client had a connection that its server had lost. */
+    const stale = new Set<string>();
+    return {
+      parts: [time],
+      onRequest(node, id, body, origin, sentAt) {
+        if (origin >= 0 || !isFetch(body) || isMeantToWait(view, body)) return;
+        open.set(`${node} ${id}`, { body, at: sentAt });
+        const client =
+          time.hasFault && time.holdsSince(sentAt, node) ? programOf(view.state(node)) : undefined;
+        if (client !== undefined && halfOpenConnections(view, client).length > 0) stale.add(`${node} ${id}`);
       },
-    ],
-    findings() {
-      const all = failed.filter(
-        ({ sentAt, isRefused }) => !isRefused || undisturbed?.precedesStart(sentAt) !== true,
-      );
-      const [mostFrequent] = groupBy(all, ({ target }) => target).toSorted((a, b) => b.length - a.length);
-      if (mostFrequent === undefined) return {};
-      const [{ target, sentAt: atMicros }] = mostFrequent;
-      const times = all.length;
-      const of = `${times} of ${answered + times} request${answered + times === 1 ? '' : 's'}`;
-      const cause = all.at(-1)?.cause;
-      const waiting = cause === undefined ? '' : `; waiting for ${cause}`;
-      const text = `${of} got no response while no fault was active, most often ${target}${waiting}`;
-      return { findings: [{ kind: 'unanswered', subjects: [], text, times, atMicros }] };
-    },
-  };
+      onRespond(node, id, response, origin) {
+        const key = `${node} ${id}`;
+        const request = origin < 0 ? open.get(key) : undefined;
+        if (request === undefined) return;
+        open.delete(key);
+        // The client has reused a connection that a fault had broken, which is no failure of the server.
+        const isStale = stale.delete(key);
+        const kind = responseKind(response);
+        if (kind === NOT_MADE || !time.holdsSince(request.at, node)) return;
+        if ('status' in Object(response)) answered += 1;
+        else if (!isStale)
+          failed.push({
+            target: formatTarget(request.body) ?? '',
+            sentAt: request.at,
+            isRefused: kind === 'ECONNREFUSED',
+            cause: failed.at(-1)?.cause ?? waitsIn(view)[0],
+          });
+      },
+      found() {
+        const all = failed.filter(({ sentAt, isRefused }) => !isRefused || !time.precedesStart(sentAt));
+        const [mostFrequent] = groupBy(all, ({ target }) => target).toSorted((a, b) => b.length - a.length);
+        if (mostFrequent === undefined) return [];
+        const [{ target, sentAt: atMicros }] = mostFrequent;
+        const times = all.length;
+        const of = `${times} of ${answered + times} request${answered + times === 1 ? '' : 's'}`;
+        const cause = all.at(-1)?.cause;
+        const waiting = cause === undefined ? '' : `; waiting for ${cause}`;
+        const text = `${of} got no response while no fault was active, most often ${target}${waiting}`;
+        return [{ kind: 'unanswered', subjects: [], text, times, atMicros }];
+      },
+    };
+  });
 }

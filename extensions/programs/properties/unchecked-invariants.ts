@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import type { Finding, ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { isInvariantNote } from '../databases/shared/invariants.ts';
 import type { UnavailableResult } from '../databases/shared/invariants.ts';
@@ -12,20 +13,16 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 export function uncheckedInvariants(): RunObserver<ProcessTypes> {
   const unchecked = new Map<string, UnavailableResult & { readonly node: string }>();
   let anyProgram: RunningProgram | undefined;
-  return {
-    watches: [
-      (view) => ({
-        onEnd() {
-          for (let node = 0; node < view.nodeCount; node += 1) anyProgram ??= programOf(view.state(node));
-        },
-        onNote(node, note) {
-          if (!isInvariantNote(note)) return;
-          if (note.unavailable === undefined) unchecked.delete(note.sentence);
-          else unchecked.set(note.sentence, { ...note.unavailable, node: view.name(node) });
-        },
-      }),
-    ],
-    findings() {
+  return findingsObserver((view) => ({
+    onEnd() {
+      for (let node = 0; node < view.nodeCount; node += 1) anyProgram ??= programOf(view.state(node));
+    },
+    onNote(node, note) {
+      if (!isInvariantNote(note)) return;
+      if (note.unavailable === undefined) unchecked.delete(note.sentence);
+      else unchecked.set(note.sentence, { ...note.unavailable, node: view.name(node) });
+    },
+    found() {
       const findings = Array.from(unchecked, ([sentence, { node, message }]): Finding => ({
         kind: 'unchecked-invariant',
         subjects: [node],
@@ -37,7 +34,7 @@ export function uncheckedInvariants(): RunObserver<ProcessTypes> {
           subjects: [node],
           text: `the query for ${purpose} of ${node} never succeeded: ${problem}`,
         });
-      return findings.length === 0 ? {} : { findings };
+      return findings;
     },
-  };
+  }));
 }

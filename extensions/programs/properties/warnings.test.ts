@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attentionOf, mergeAttention } from '../../../reports/campaign/attention-tally.ts';
+import { mergeClaims } from '../../../sim/checks/property/claim.ts';
 import { recordQuery } from '../databases/shared/query-outcomes.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
@@ -132,16 +132,13 @@ describe('the exits of a program', () => {
   });
 
   it('are listed by distinct error in a campaign', () => {
-    const [first, ...later] = [
+    const findings = [
       'Error: job 1 is late',
       'AssertionError: no',
       'Error: job 2 is late',
       'Error: other',
-    ].map((message, seed) =>
-      attentionOf(seed, started().exit(ANN, 1, thrown(message)).findings().findings ?? []),
-    );
-    const { remarks } = later.reduce(mergeAttention, first);
-    expect(remarks).toMatchObject([
+    ].flatMap((message) => started().exit(ANN, 1, thrown(message)).findings().findings ?? []);
+    expect(mergeClaims(findings.map((each) => ({ ...each, runs: 1 })))).toMatchObject([
       { kind: 'program-ended', runs: 2 },
       { kind: 'program-ended', runs: 1, isAssertion: true },
       { kind: 'program-ended', runs: 1 },

@@ -1,5 +1,5 @@
-import { runVerdict, untestedReasons } from '../../../reports/verdict/run-verdict.ts';
-import { claimFields } from '../../../reports/verdict/verdict-texts.ts';
+import { runVerdict } from '../../../reports/verdict/run-verdict.ts';
+import { formatClaim } from '../../../reports/verdict/verdict-texts.ts';
 import type { RunFindings, RunResult } from '../../../sim/index.ts';
 
 /** The result of a run, and what the command's summary of that run would say against it. */
@@ -12,23 +12,29 @@ export interface JudgedResult extends RunResult {
   readonly warnings: readonly string[];
 }
 
-/** Judges a run by the rules of every verdict. `required` has the ids of the properties that it must exercise. */
-export function judged(result: RunResult, found: RunFindings, required: readonly string[]): JudgedResult {
-  const verdict = runVerdict({ ...found, result, required });
-  const { observed = [], undecided = [] } = claimFields(verdict);
-  const unexercised = verdict.unproven.filter(({ undecided }) => undecided === 0);
+/**
+ * Judges a run by the rules of every verdict. `required` has the ids of the properties that it must exercise. A failure that
+ * violates no property becomes the violation, because callers look only at that.
+ */
+export function judged(run: RunFindings & { result: RunResult }, required: readonly string[]): JudgedResult {
+  const { result, findings = [] } = run;
+  const { isComplete, observed, untested, undecided } = runVerdict({ ...run, required });
+  const [violation = result.violation] = observed.map(({ id = '', text, remedy }) => ({
+    property: id,
+    message: text,
+    expected: 'no such failure',
+    seen: text,
+    node: null,
+    others: [],
+    atMicros: result.virtualMicros,
+    event: result.events,
+    ...(remedy !== undefined && { remedy }),
+  }));
   return {
     ...result,
-    complete: verdict.isComplete && observed.length === 0,
-    undecided: [
-      ...(result.neverStarted === undefined ? [] : [`${result.neverStarted} never started`]),
-      ...untestedReasons({ ...found, result, required }),
-      ...(verdict.lacksEvidence ? unexercised.map(({ id }) => `${id} was never exercised`) : []),
-      ...observed,
-      ...undecided,
-    ],
-    warnings: (found.findings ?? []).map(({ text, remedy }) =>
-      remedy === undefined ? text : `${text}. ${remedy}`,
-    ),
+    ...(violation !== null && { verdict: 'violated', violation }),
+    complete: isComplete,
+    undecided: [...untested, ...undecided].map(formatClaim),
+    warnings: findings.map(({ text, remedy }) => (remedy === undefined ? text : `${text}. ${remedy}`)),
   };
 }

@@ -1,11 +1,12 @@
 import { createWorld } from '../../../sim/index.ts';
-import type { DefinedSystem } from '../../../sim/index.ts';
+import type { DefinedSystem, RunFindings, RunResult, SystemInput } from '../../../sim/index.ts';
 import { loadPrograms } from './load-programs.ts';
 import { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
 import { withStoppableSteps } from '../../../platform/watchdog/stoppable-steps.ts';
 import { WHOLE_DEFINITION } from '../../../sim/checks/property/obligations.ts';
-import { auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
+import { allObservers } from '../../../sim/runs/results/observers.ts';
+import { controlInput, withTestedSuspicions } from '../../../platform/programs/control-run.ts';
 import { ASSERTIONS_HOLD } from '../properties/assertions.ts';
 import { programObserver } from '../properties/program-observer.ts';
 import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
@@ -24,20 +25,29 @@ export function runSystem(system: DefinedSystem, seed: number | string): Promise
   return withNeutralLocale(async () => {
     await loadPrograms(system);
     const input = system.generate(seed);
-    const { programs } = system;
-    const observer = programs === undefined ? undefined : programObserver();
-    const audit = system.audit?.(input, WHOLE_DEFINITION) ?? auditOf([]);
-    // Only state machines are checked for mutations, and not those of a built-in cluster.
-    const spec = withStoppableSteps(system.build(input, programs !== undefined || system.form !== undefined));
-    const watch = [...[spec.watch ?? []].flat(), ...(observer?.watches ?? []), ...(audit.watches ?? [])];
-    const world = createWorld({ ...spec, watch });
-    await runToEnd(world);
-    const result = world.result();
+    const run = await withTestedSuspicions(await observedRun(system, input), (kind) =>
+      observedRun(system, controlInput(system, input, kind)),
+    );
     // Without a verdict of its own, this would look like any other pass.
-    if (result.neverStarted !== undefined)
-      console.warn(`runSystem: ${result.neverStarted} never started, so seed ${seed} has tested nothing`);
-    return judged(result, withAudit(observer?.findings(result) ?? {}, audit, result), requiredOf(system));
+    if (run.result.neverStarted !== undefined)
+      console.warn(`runSystem: ${run.result.neverStarted} never started, so seed ${seed} has tested nothing`);
+    return judged(run, requiredOf(system));
   });
+}
+
+async function observedRun(
+  system: DefinedSystem,
+  input: SystemInput,
+): Promise<RunFindings & { result: RunResult }> {
+  const hasPrograms = system.programs !== undefined;
+  const audit = system.audit?.(input, WHOLE_DEFINITION);
+  const observer = allObservers([...(hasPrograms ? [programObserver()] : []), ...(audit ? [audit] : [])]);
+  // Only state machines are checked for mutations, and not those of a built-in cluster.
+  const spec = withStoppableSteps(system.build(input, hasPrograms || system.form !== undefined));
+  const world = createWorld({ ...spec, watch: [spec.watch ?? [], observer.watches].flat() });
+  await runToEnd(world);
+  const result = world.result();
+  return { ...observer.findings(result), result };
 }
 
 /** A system with a scenario format of its own has properties that no single seed reaches. */

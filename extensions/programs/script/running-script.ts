@@ -14,7 +14,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Signal } from '../runtime/signals.ts';
 import type { ScriptRun } from './script-run.ts';
 import type { FetchOptions, Group, HttpAnswer, ScriptWorld, ScriptFault } from './script-world.ts';
-import { warning } from '../../../sim/checks/property/obligations.ts';
+import { warning } from '../../../sim/checks/property/claim.ts';
 
 /** The interval at which a condition that a script waits for is polled. */
 const POLL_MICROS = 10 * MILLISECOND;
@@ -86,7 +86,7 @@ export class RunningScript implements ScriptWorld {
     this.checkStep('world.sleep');
     if (typeof time === 'number' && time >= IMPLAUSIBLE_SLEEP && time % MILLISECOND === 0) {
       const remedy = `A number counts milliseconds. Did you mean '${formatDuration(time)}'?`;
-      this.run.doubts.push(
+      this.run.warnings.push(
         warning(`world.sleep(${time})`, `sleeps for ${formatDuration(time * MILLISECOND)}`, remedy),
       );
     }

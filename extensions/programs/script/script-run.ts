@@ -9,7 +9,8 @@ import type {
   RunResult,
   TraceSink,
   World,
-  ObligationResult,
+  Claim,
+  RunObserver,
 } from '../../../sim/index.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { loadCode } from '../runtime/load-programs.ts';
@@ -19,8 +20,6 @@ import { createProgramProcess } from '../runtime/program-process.ts';
 import { PendingCalls } from './pending-calls.ts';
 import type { CallOutcome } from './pending-calls.ts';
 import { LogCollector } from './logs.ts';
-import { auditOf } from '../../../sim/runs/results/audit.ts';
-import type { Audit } from '../../../sim/runs/results/audit.ts';
 import type { UnsettledRun } from '../../../platform/programs/run-driver.ts';
 import { BEHIND_PROXY } from '../os/tcp/addresses.ts';
 
@@ -53,9 +52,9 @@ const scriptMachineIsUp = always(
 export class ScriptRun implements UnsettledRun {
   readonly world: World<ProcessTypes>;
   readonly system: DefinedSystem;
-  readonly audit: Audit;
+  readonly audit: RunObserver<ProcessTypes> | undefined;
   /** What the script has done that it has probably not meant. */
-  readonly doubts: ObligationResult[] = [];
+  readonly warnings: Claim[] = [];
   readonly logs = new LogCollector();
   /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
@@ -89,8 +88,8 @@ export class ScriptRun implements UnsettledRun {
       recovery: 0,
     });
     const input = this.system.generate(seed);
-    this.audit = this.system.audit?.(input, { generatesFaults: false, requests: 'listed' }) ?? auditOf([]);
-    const watch = [() => this.calls, () => this.logs, ...(this.audit.watches ?? [])];
+    this.audit = this.system.audit?.(input, { generatesFaults: false, requests: 'listed' });
+    const watch = [() => this.calls, () => this.logs, ...(this.audit?.watches ?? [])];
     this.world = createWorld({ ...this.system.build(input, true), trace, watch });
   }
 

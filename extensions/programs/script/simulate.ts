@@ -10,7 +10,7 @@ import { RunningScript } from './running-script.ts';
 import { ScriptRun } from './script-run.ts';
 import type { ScriptWorld } from './script-world.ts';
 import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
-import { allAudits, auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
+import { allObservers } from '../../../sim/runs/results/observers.ts';
 import { judged } from '../runtime/judged-run.ts';
 import type { JudgedResult } from '../runtime/judged-run.ts';
 import { maskError, maskText } from '../../../platform/secrets/secrets.ts';
@@ -94,9 +94,10 @@ async function runScript(
   const { failure } = outcome;
   const result = run.result(failure === null);
   if (failure === null && result.violation === null) {
-    const audit = allAudits([auditOf(run.doubts), run.audit]);
+    const own = { watches: [], findings: () => ({ claims: run.warnings }) };
+    const found = allObservers([own, ...(run.audit ? [run.audit] : [])]).findings(result);
     const required = properties.flatMap((family) => family.properties.map(({ id }) => id));
-    return reported(judged(result, withAudit({}, audit, result), required), options, calledAt);
+    return reported(judged({ ...found, result }, required), options, calledAt);
   }
   throw buildFailureError(failure ?? 'unfinished', {
     seed,
@@ -107,7 +108,7 @@ async function runScript(
   });
 }
 
-/** Logs what speaks against a script's pass, or throws it if completeness is required. */
+/** Logs what speaks against a script's pass, or throws it if it is a failure, or if completeness is required. */
 function reported(
   result: JudgedResult,
   { requireComplete = false }: SimulateOptions,
@@ -117,10 +118,11 @@ function reported(
     ...result.undecided.map((text) => `undecided: ${text}`),
     ...result.warnings.map((text) => `warning: ${text}`),
   ];
-  const text = [`simulate: the script ${result.complete ? 'has passed' : 'is incomplete'}`, ...lines].join(
-    '\n  ',
-  );
-  if (requireComplete && !result.complete) {
+  const { violation, complete } = result;
+  const outcome =
+    violation !== null ? `has failed: ${violation.message}` : complete ? 'has passed' : 'is incomplete';
+  const text = [`simulate: the script ${outcome}`, ...lines].join('\n  ');
+  if (violation !== null || (requireComplete && !complete)) {
     const error = new Error(text);
     error.stack = calledAt.stack?.replace(calledAt.message, () => text) ?? text;
     throw error;

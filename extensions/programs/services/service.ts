@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { ImpureProcessError, MILLISECOND, SECOND } from '../../../sim/index.ts';
-import type { Micros, Stream, ObligationResult } from '../../../sim/index.ts';
+import type { Micros, Stream, Claim } from '../../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { serializeResponse, parseBody } from './content.ts';
@@ -12,8 +12,8 @@ import { NotSimulated, UnknownOperation, UnknownResponse } from './not-simulated
 import type { Route, Router, ServiceAnswer, ServiceRequest } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
-import { recordObligation } from '../properties/audit/node-obligations.ts';
-import { warning } from '../../../sim/checks/property/obligations.ts';
+import { recordClaim } from '../properties/audit/node-claims.ts';
+import { warning } from '../../../sim/checks/property/claim.ts';
 
 /** The reason why a mock service rejects a request. */
 export interface Refusal {
@@ -263,7 +263,7 @@ export class Service<State> {
       webhook: (event, url) => {
         const to = url ?? this.definition.webhooks;
         if (to !== null) this.webhooks.add(to, event);
-        else if (this.definition.expectsWebhooks === true) recordObligation(droppedWebhooks);
+        else if (this.definition.expectsWebhooks === true) recordClaim(droppedWebhooks);
       },
     });
     if (!isRouteResponse(response))
@@ -272,7 +272,7 @@ export class Service<State> {
   }
 }
 
-function droppedWebhooks(node: string): ObligationResult {
+function droppedWebhooks(node: string): Claim {
   return warning(
     `the webhooks of ${node}`,
     'are dropped, because they have no URL',

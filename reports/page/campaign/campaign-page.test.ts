@@ -161,8 +161,12 @@ describe('the sections of the page', () => {
   it.each<[string[], Partial<CampaignSummary>, string[]]>([
     [[], {}, ['✓ Passed']],
     [['lease-sound'], { verdict: 'passed', end: 'interrupted' }, ['– Interrupted']],
-    [['lease-sound', 'log-matching'], {}, ['– Vacuous', 'Required, but never exercised: lease-sound']],
-    [[], { verdict: 'vacuous', vacuous: ['no reply'] }, ['– Vacuous', 'Nothing was tested: no reply']],
+    [
+      ['lease-sound', 'log-matching'],
+      {},
+      ['– Vacuous', expect.stringMatching(/^vacuous: lease-sound was never exercised/)],
+    ],
+    [[], { verdict: 'vacuous', vacuous: ['no reply'] }, ['– Vacuous', 'vacuous: no reply']],
   ])('explains the verdict if %j are required, with %j', (required, fields, expected) => {
     const summary = { ...sampleCampaign('.', required), ...fields };
     expect(found(summary, /(?<=<strong [^>]*>|<p class="not-exercised">)[^<]*/g)).toEqual(expected);

@@ -22,7 +22,7 @@ import { formatExpectedService } from '../../text/expected-service.ts';
 import { formatActivity, formatDurations, formatMissedFeatures } from '../../text/totals.ts';
 import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
-import { formatObserved, formatUndecided } from '../../verdict/verdict-texts.ts';
+import { formatBlocking } from '../../verdict/verdict-texts.ts';
 
 /** A seed and how long its run took. */
 export interface SlowSeed {
@@ -108,19 +108,9 @@ function header(summary: CampaignSummary): string[] {
   return [
     `<p class="about">${badge} ${escapeHtml(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
     `<h1>${escapeHtml(rest.join('  '))}</h1>`,
-    ...missingEvidence(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
-  ];
-}
-
-function missingEvidence(summary: CampaignSummary): string[] {
-  const verdict = campaignVerdict(summary);
-  const unproven = verdict.lacksEvidence ? verdict.unproven : [];
-  const idle = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
-  return [
-    ...summary.vacuous.map((reason) => `Nothing was tested: ${reason}`),
-    ...(idle.length === 0 ? [] : [`Required, but never exercised: ${idle.join(', ')}`]),
-    ...formatObserved(verdict).map((text, at) => (at === 0 ? `Observed: ${text}` : text)),
-    ...formatUndecided(verdict).map((text, at) => (at === 0 ? `Undecided: ${text}` : text)),
+    ...formatBlocking(campaignVerdict(summary)).map(
+      (reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`,
+    ),
   ];
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { migrateProgress } from './migrate-progress.ts';
+import { migrateVersion1, migrateVersion2 } from './migrate-progress.ts';
 
 const migrated = (state: object, options = {}) =>
-  migrateProgress({ options, state: { measures: [], ...state } });
+  migrateVersion1({ options, state: { measures: [], ...state } });
 
 it('renames the option that ends a campaign once its coverage is reached', () => {
   expect(migrated({}, { '--until-covered': 'given' }).options).toEqual({ '--until-reached': 'given' });
@@ -35,5 +35,26 @@ it('gives each failed request a cause, including those that never arrived', () =
   expect(totals.expectedService?.expected.causes).toEqual([
     { cause: '× BUSY', times: 3 },
     { cause: 'before reaching a server', times: 2 },
+  ]);
+});
+
+it('converts obligations and warnings to claims, and drops those that a run has met', () => {
+  const obligations = [
+    { id: 'the timer', isMet: true, reason: '', isWarning: true },
+    { id: 'the request', isMet: false, reason: 'because it is unsent', needsCampaign: true },
+    { id: 'the build', isMet: false, reason: 'because it is old', isFinal: true },
+    { id: 'the requests', isMet: false, reason: 'because none is served', isRequired: true },
+  ];
+  const remarks = [
+    { kind: 'unmet-obligation', key: 'the timer', text: 'the timer is short', runs: 1, firstSeed: 3 },
+    { kind: 'backlog', text: 'it has a backlog', runs: 2, firstSeed: 4 },
+  ];
+  const { state } = migrateVersion2({ state: { evidence: { obligations }, attention: { remarks } } });
+  expect(state.claims.map(({ text, severity, scope, isMet }) => [text, severity, scope, isMet])).toEqual([
+    ['', undefined, undefined, true],
+    ['it has a backlog', undefined, undefined, undefined],
+    ['the request, because it is unsent', 'gap', 'campaign', undefined],
+    ['the build, because it is old', 'gap', undefined, undefined],
+    ['the requests, because none is served', 'untested', 'seeds', undefined],
   ]);
 });

@@ -1,3 +1,5 @@
+import { gap, mergeClaims, met, missed, untested } from '../../../sim/checks/property/claim.ts';
+import type { Claim } from '../../../sim/checks/property/claim.ts';
 import { NO_FIGURES } from '../../../reports/campaign/campaign-figures.ts';
 import type { PooledState } from '../../../reports/campaign/pooled-measure.ts';
 import type { RunTotals } from '../../../reports/campaign/run-totals.ts';
@@ -10,16 +12,55 @@ type PooledOfVersion1 = Omit<PooledState, 'sumParts'> & {
   readonly sumParts?: readonly number[];
 };
 
+/** Whether some run had met an obligation. */
+interface ObligationOfVersion2 extends Partial<
+  Record<'isRequired' | 'isFinal' | 'needsCampaign' | 'isWarning', true>
+> {
+  readonly id: string;
+  readonly isMet: boolean;
+  readonly reason: string;
+  readonly remedy?: string;
+  readonly property?: string;
+}
+
+/** A record or a shard of version 2, which release 0.5.0 wrote. Its claims are obligations, and warnings in `attention`. */
+export interface ProgressOfVersion2 extends Omit<CampaignProgressFile, 'state'> {
+  readonly state: Omit<CampaignState, 'claims'> & {
+    readonly evidence: { readonly obligations?: readonly ObligationOfVersion2[] };
+  };
+}
+
+/** Converts a progress file of version 2 to the current version. */
+export function migrateVersion2({ state, ...rest }: ProgressOfVersion2): CampaignProgressFile {
+  const { obligations = [], ...evidence } = state.evidence;
+  const { remarks = [], ...attention } = state.attention;
+  // These warnings repeated what the properties and the obligations say.
+  const warnings = remarks.filter(({ kind }) => kind !== 'undecided' && kind !== 'skipped-steps');
+  const claims = mergeClaims([...warnings, ...obligations.flatMap(claimOf)]);
+  return { ...rest, state: { ...state, evidence, attention, claims } };
+}
+
+function claimOf({ id, reason, remedy, property, ...flags }: ObligationOfVersion2): Claim | readonly [] {
+  if (flags.isMet) return met(id);
+  if (flags.isWarning) return [];
+  const create = flags.isRequired ? untested : flags.isFinal ? gap : missed;
+  return {
+    ...create(id, reason, remedy),
+    ...(flags.needsCampaign && { scope: 'campaign' }),
+    ...(property !== undefined && { property }),
+  };
+}
+
 /** A record or a shard of version 1, which releases up to 0.4.0 wrote. Each release added fields to it. */
 export interface ProgressOfVersion1 extends Omit<CampaignProgressFile, 'state'> {
-  readonly state: Partial<Omit<CampaignState, 'measures'>> &
+  readonly state: Partial<Omit<ProgressOfVersion2['state'], 'measures'>> &
     Pick<CampaignState, 'hash' | 'properties' | 'shares' | 'failures'> & {
       readonly measures: readonly (readonly [string, PooledOfVersion1])[];
     };
 }
 
-/** Converts a progress file of version 1 to the current version. */
-export function migrateProgress({ options, state, ...rest }: ProgressOfVersion1): CampaignProgressFile {
+/** Converts a progress file of version 1 to version 2. */
+export function migrateVersion1({ options, state, ...rest }: ProgressOfVersion1): ProgressOfVersion2 {
   const { '--until-covered': untilReached, ...otherOptions } = options;
   return {
     ...rest,

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { mergeClaims } from '../property/claim.ts';
 import { AbsentFields } from './absent-fields.ts';
 
 const GET = { url: 'http://app/' };
@@ -28,12 +29,12 @@ interface World {
 }
 type Condition = (world: World) => unknown;
 
-/** Checks a condition against each state in turn, and returns the obligations that are not met. */
+/** Checks a condition against each state in turn, and returns the claims that are not met. */
 function unmetBy(condition: Condition, states: readonly unknown[] = [MEMBER]) {
   const fields = new AbsentFields('p', String(condition));
   for (const state of states)
     if (fields.isDue()) fields.probe({ nodes: ['a', 'b'], state: () => state, responses: [HTTP] }, condition);
-  return fields.obligations().filter(({ isMet }) => !isMet);
+  return mergeClaims(fields.claims()).filter(({ isMet }) => !isMet);
 }
 
 it.each<[Condition, string]>([
@@ -55,7 +56,7 @@ it.each<[Condition, string]>([
   [(world) => world.responses[0].response.body.orderID, 'response.body.orderId instead of'],
 ])('doubts an absent field beside a similar one (%#)', (condition, hint) => {
   expect(unmetBy(condition)).toMatchObject([
-    { needsCampaign: true, remedy: expect.stringContaining(hint) as string },
+    { scope: 'campaign', remedy: expect.stringContaining(hint) as string },
   ]);
 });
 
@@ -69,12 +70,12 @@ it.each([
   fields.probe({ nodes: [], responses }, (world) =>
     world.responses.map(({ response }) => String(response.body)),
   );
-  expect(fields.obligations().filter(({ isMet }) => !isMet)).toHaveLength(warnings);
+  expect(fields.claims().filter(({ isMet }) => !isMet)).toHaveLength(warnings);
 });
 
 it('doubts a condition that reads only absent fields', () => {
   expect(unmetBy((world) => world.state('a').phase)).toMatchObject([
-    { id: 'each field that p reads', needsCampaign: true },
+    { key: 'each field that p reads', scope: 'campaign' },
   ]);
 });
 
@@ -94,7 +95,7 @@ it.each<[Condition, string, string]>([
   [(world) => world.state('a').term === '1', 'the term "1"', '1'],
 ])('warns of a value that is never found beside a similar one (%#)', (condition, subject, similar) => {
   expect(unmetBy(condition)).toMatchObject([
-    { id: `${subject} that p looks for`, isWarning: true, remedy: `It has read ${similar} instead.` },
+    { text: `${subject} that p looks for is never found`, remedy: `It has read ${similar} instead.` },
   ]);
 });
 

@@ -1,4 +1,5 @@
-import type { ObligationResult } from '../property/obligations.ts';
+import { met, missed, missedByChance, warning } from '../property/claim.ts';
+import type { Claim } from '../property/claim.ts';
 import { AbsentValues } from './absent-values.ts';
 import { FieldReads } from './field-reads.ts';
 import type { FieldRead } from './field-reads.ts';
@@ -47,61 +48,55 @@ export class AbsentFields {
     this.hasSuspect = this.suspects().length > 0;
   }
 
-  /** Returns an obligation for each field that was read: that it exists in some check of the campaign. */
-  obligations(): readonly ObligationResult[] {
-    const present = [...this.reads.fields.values()].filter(({ isPresent }) => isPresent);
-    const met = present
-      .filter(({ origin }) => origin !== 'world' && origin !== 'entry')
+  /** Claims for each field that was read that it exists in no check of the campaign, or refutes that. */
+  claims(): readonly Claim[] {
+    const { fields, hasSeenData } = this.reads;
+    const present = [...fields.values()]
+      .filter(({ isPresent, origin }) => isPresent && origin !== 'world' && origin !== 'entry')
       .map((read) => this.subjectOf(read));
     return [
-      ...[...met, ...(this.reads.hasSeenData ? [this.blindness] : [])].map((id) => ({
-        id,
-        isMet: true,
-        reason: '',
-      })),
+      ...[...present, ...(hasSeenData ? [this.blindness] : [])].map(met),
       ...this.suspects().map((read) => this.unmet(read)),
-      ...this.values.obligations(),
+      ...this.values.claims(),
       ...this.conversions(),
     ];
   }
 
   /** A condition may convert every body, if those that matter are texts or numbers. */
-  private conversions(): readonly ObligationResult[] {
+  private conversions(): readonly Claim[] {
     const { hasConvertedBody, hasScalarBody } = this.reads;
-    const id = `each response.body that ${this.property} reads`;
-    if (hasScalarBody) return [{ id, isMet: true, reason: '' }];
-    if (!hasConvertedBody) return [];
+    const subject = `each response.body that ${this.property} reads`;
+    if (hasScalarBody) return [met(subject)];
     const reason = 'which is an object, but it converts that to [object Object] or NaN';
     const remedy = 'A body of JSON is already parsed: read its fields, or use JSON.stringify.';
-    return [{ id, isMet: false, reason, remedy }];
+    return hasConvertedBody ? [missed(subject, reason, remedy)] : [];
   }
 
   /**
-   * Returns the obligation that the condition sees something happen in some run. Without that, its checks repeat the first
-   * one. `activityOf` says what a node has done in this run.
+   * The condition must see something happen in some run. Without that, its checks repeat the first one. `activityOf` says
+   * what a node has done in this run.
    */
-  activity(activityOf: (node: string) => NodeActivity | undefined): readonly ObligationResult[] {
+  activity(activityOf: (node: string) => NodeActivity | undefined): readonly Claim[] {
     const { fields, statesRead, hasSeenData, searchedLists } = this.reads;
-    const id = `the check of ${this.property}`;
+    const subject = `the check of ${this.property}`;
     if (this.checks === 0 || this.isConstant) return [];
-    const unmet = { id, isMet: false, needsCampaign: true } as const;
     if (fields.size === 0) {
       const remedy =
         'Take the states and responses from that argument, because variables outside it never change.';
-      return [{ id, isMet: false, reason: 'because it reads nothing from its argument', remedy }];
+      return [missed(subject, 'because it reads nothing from its argument', remedy)];
     }
     const activities = [...statesRead].map(activityOf);
     const readsMore = ['responses', 'now', 'clock'].some((field) => fields.has(`world ${field}`));
-    if (readsMore || activities.includes('changed')) return [{ id, isMet: true, reason: '' }];
+    if (readsMore || activities.includes('changed')) return [met(subject)];
     if (!hasSeenData) return [];
-    const subject = `reads only the state of ${[...statesRead].join(', ')}`;
+    const reads = `reads only the state of ${[...statesRead].join(', ')}`;
     const remedy = 'See whether the requests, messages and timers reach it.';
     if (searchedLists === 'empty')
-      return [{ ...unmet, reason: `because it ${subject}, in which it searches only empty lists`, remedy }];
+      return [missedByChance(subject, `because it ${reads}, in which it searches only empty lists`, remedy)];
     if (!activities.includes('stepped'))
-      return [{ ...unmet, reason: `because it ${subject}, which has taken no step`, remedy }];
+      return [missedByChance(subject, `because it ${reads}, which has taken no step`, remedy)];
     // A state such as a count of errors is meant to stay as it is.
-    return [{ id, isMet: false, reason: `${subject}, which no step has changed`, remedy, isWarning: true }];
+    return [warning(subject, `${reads}, which no step has changed`, remedy)];
   }
 
   /** A field is suspect if it cannot exist, if a similar one is never read, or if the condition has seen no data at all. */
@@ -114,7 +109,7 @@ export class AbsentFields {
     );
   }
 
-  /** The subject of the obligation that the condition sees any data. */
+  /** The subject of the claim that the condition sees no data. */
   private get blindness(): string {
     return `each field that ${this.property} reads`;
   }
@@ -127,21 +122,19 @@ export class AbsentFields {
     return `the field '${field}' that ${this.property} reads in ${PLACES[origin]}`;
   }
 
-  private unmet(read: FieldRead): ObligationResult {
+  private unmet(read: FieldRead): Claim {
     const { path, field, similar } = read;
-    const id = this.subjectOf(read);
+    const subject = this.subjectOf(read);
     const hint =
-      similar === null ? {} : { remedy: `Did you mean ${path}.${similar} instead of ${path}.${field}?` };
+      similar === null ? undefined : `Did you mean ${path}.${similar} instead of ${path}.${field}?`;
     // A condition that also reads the right field may only tolerate another shape.
     if (isFixed(read) && !this.readsSimilar(read)) {
       const reason = `because it reads ${path}.${field}, which cannot exist`;
-      return { id, isMet: false, reason, property: this.property, ...hint };
+      return { ...missed(subject, reason, hint), property: this.property };
     }
-    if (isFixed(read)) return { id, isMet: false, reason: 'is always absent', isWarning: true, ...hint };
-    if (similar !== null)
-      return { id, isMet: false, reason: 'which is always absent', needsCampaign: true, ...hint };
-    const reason = `which is always absent, such as ${path}.${field}`;
-    return { id: this.blindness, isMet: false, reason, needsCampaign: true };
+    if (isFixed(read)) return warning(subject, 'is always absent', hint);
+    if (similar !== null) return missedByChance(subject, 'which is always absent', hint);
+    return missedByChance(this.blindness, `which is always absent, such as ${path}.${field}`);
   }
 }
 

@@ -1,4 +1,5 @@
-import type { ObligationResult } from '../property/obligations.ts';
+import { met, warning } from '../property/claim.ts';
+import type { Claim } from '../property/claim.ts';
 
 /** Matches the comparison of a field with a whole number or a word, such as `role === 'leader'`. */
 const COMPARISON = /\b([a-z]\w*)\s*[!=]==?\s*(?:(\d+)\b|(['"])([\w-]+)\3)/gi;
@@ -44,16 +45,14 @@ export class AbsentValues {
     }
   }
 
-  /** Returns an obligation for each value that was present or is suspect: that some check of the campaign reads it. */
-  obligations(): readonly ObligationResult[] {
-    const judged = this.comparisons.filter(({ isPresent, similar }) => isPresent || similar !== null);
-    const results = judged.map(({ field, literal, isPresent, similar }): ObligationResult => {
-      const id = `the ${field} ${JSON.stringify(literal)} that ${this.property} looks for`;
-      if (isPresent) return { id, isMet: true, reason: '' };
+  /** Warns of each suspect value, unless some check of the campaign reads it. */
+  claims(): readonly Claim[] {
+    return this.comparisons.flatMap(({ field, literal, isPresent, similar }) => {
+      const subject = `the ${field} ${JSON.stringify(literal)} that ${this.property} looks for`;
+      if (isPresent) return met(subject);
       const remedy = `It has read ${JSON.stringify(similar)} instead.`;
-      return { id, isMet: false, reason: 'is never found', remedy, isWarning: true };
+      return similar === null ? [] : warning(subject, 'is never found', remedy);
     });
-    return [...new Map(results.map((each) => [each.id, each])).values()];
   }
 }
 

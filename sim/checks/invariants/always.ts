@@ -15,7 +15,7 @@ import { HIDDEN_STATE, trackAccess } from './track-access.ts';
 import { AbsentFields } from './absent-fields.ts';
 import type { NodeActivity } from './absent-fields.ts';
 import { GuardedEvaluation } from './guarded-evaluation.ts';
-import type { ObligationResult } from '../property/obligations.ts';
+import type { Claim } from '../property/claim.ts';
 
 /**
  * Details of an invariant violation, for the report.
@@ -119,7 +119,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, hasReadTime, onlyHidden, whyCannotFail, noteStep, fieldObligations } =
+      const { evaluate, responseHooks, hasReadTime, onlyHidden, whyCannotFail, noteStep, fieldClaims } =
         conditionMonitor(condition, view, () => report.exercise(id));
       const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
         // A program keeps the same frozen state object while its visible state is unchanged.
@@ -132,7 +132,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
         const hidden = onlyHidden();
         if (hidden.length > 0) report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
         report.couldNotFail?.(id, whyCannotFail());
-        for (const each of fieldObligations()) report.obligation?.(each);
+        for (const each of fieldClaims()) report.claim?.(each);
       };
       const onStep = (node: NodeIndex, before: unknown, after: unknown): void => {
         noteStep(node, before, after);
@@ -164,10 +164,10 @@ interface ConditionMonitor {
   readonly onlyHidden: () => readonly string[];
   /** Says why no evaluation so far could have failed, if that is evident. */
   readonly whyCannotFail: () => string | null;
-  /** Must be told of each step, for {@link ConditionMonitor.fieldObligations}. */
+  /** Must be told of each step, for {@link ConditionMonitor.fieldClaims}. */
   readonly noteStep: (node: NodeIndex, before: unknown, after: unknown) => void;
   /** Says whether the fields that the condition reads exist. It is called at the end of the run. */
-  readonly fieldObligations: () => readonly ObligationResult[];
+  readonly fieldClaims: () => readonly Claim[];
 }
 
 /** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
@@ -278,11 +278,11 @@ export function conditionMonitor(
       if (before !== undefined && activities[node] !== 'changed')
         activities[node] = before === after ? 'stepped' : 'changed';
     },
-    fieldObligations() {
+    fieldClaims() {
       if (nodeCount >= 0) probe();
       return [
-        ...guarded.obligations(propertyIdOf(sentence)),
-        ...absent.obligations(),
+        ...guarded.claims(propertyIdOf(sentence)),
+        ...absent.claims(),
         ...absent.activity((name) => activities[probed.nodes.indexOf(name)]),
       ];
     },

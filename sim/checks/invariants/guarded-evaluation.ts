@@ -1,4 +1,5 @@
-import type { ObligationResult } from '../property/obligations.ts';
+import { warning } from '../property/claim.ts';
+import type { Claim } from '../property/claim.ts';
 import type { InvariantGuard } from '../property/world-view.ts';
 
 /** The guard costs more than most invariants, so it covers only the first evaluations of a run, and then some. */
@@ -26,9 +27,7 @@ export class GuardedEvaluation {
   }
 
   /** It is a warning, because such a call need not affect the result, as in a line for a log. */
-  obligations(property: string): readonly ObligationResult[] {
-    if (this.call === null) return [];
-    const id = `the code of ${property}`;
-    return [{ id, isMet: false, reason: `calls ${this.call}`, remedy: REMEDY, isWarning: true }];
+  claims(property: string): readonly Claim[] {
+    return this.call === null ? [] : [warning(`the code of ${property}`, `calls ${this.call}`, REMEDY)];
   }
 }

@@ -1,6 +1,6 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import { closestMatch } from '../../primitives/values/closest-match.ts';
-import { isClaimId } from './claim-id.ts';
+import { isClaimId } from './claim.ts';
 import { defineExcuse } from './excuse.ts';
 
 /**

@@ -7,7 +7,7 @@ import type { HeadlineRole } from './headline.ts';
 import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
 import type { Excuse, ExemptionStart, OpenExemption } from './excuse.ts';
-import type { ObligationResult } from './obligations.ts';
+import type { Claim } from './claim.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.
@@ -196,8 +196,8 @@ export interface Reporter {
    * another run exercises it. `reason` begins with "because", and null withdraws an earlier one.
    */
   couldNotFail?(property: string, reason: string | null): void;
-  /** Records whether the run has met an obligation that this monitor has derived from the user's code. */
-  obligation?(result: ObligationResult): void;
+  /** Records a warning or a gap that belongs to no single check, or refutes one. */
+  claim?(claim: Claim): void;
   /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */
   excuse?(property: string, excuse: Excuse, seen?: string): void;
   /** Records an exemption that lasts for some time. It counts as one exempt check. */

@@ -2,7 +2,7 @@ import { moment } from '../../primitives/clock/duration.ts';
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import { SLOW_RECOVERY } from '../../runs/results/finding.ts';
-import type { Finding } from '../../runs/results/finding.ts';
+import type { Finding } from '../property/claim.ts';
 import type { Outage, OutageFault } from '../../runs/results/outage.ts';
 import type { Span } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mergeClaims } from '../../checks/property/claim.ts';
 import { SECOND } from '../../primitives/clock/micros.ts';
 import { WHOLE_DEFINITION } from '../../checks/property/obligations.ts';
 import { defineSystem } from '../../system/define-system.ts';
@@ -42,9 +43,13 @@ function servedOptions(isServed: (response: unknown) => boolean, node = '@leader
   const requests = [{ at: 3 * SECOND, node, body: plannedOperation('snapshot') }];
   const input = { ...system.generate(1), plan: { faults: [], requests }, acceptanceSteps: ['commit'] };
   const audit = system.audit(input, WHOLE_DEFINITION);
-  const results = audit.results(run({ ...system.build(input, true), watch: audit.watches }), []);
-  return Object.fromEntries(
-    results.filter(({ id }) => id.startsWith('consensus.')).map(({ id, isMet }) => [id, isMet]),
+  const results = mergeClaims(
+    audit.findings(run({ ...system.build(input, true), watch: audit.watches })).claims,
+  );
+  return Object.fromEntries<boolean>(
+    results
+      .filter(({ key }) => key.startsWith('consensus.'))
+      .map(({ key, isMet = false }) => [key, isMet] as const),
   );
 }
 

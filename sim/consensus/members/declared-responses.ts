@@ -1,6 +1,7 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
-import type { ObligationResult } from '../../checks/property/obligations.ts';
+import { met, missedByChance } from '../../checks/property/claim.ts';
+import type { Claim } from '../../checks/property/claim.ts';
 import type { Monitor } from '../../checks/property/property.ts';
 import { declaringOptionOf } from '../plans/declared-requests.ts';
 import { formatResponse } from '../story/format-response.ts';
@@ -50,19 +51,13 @@ export class DeclaredResponses implements Monitor<ProcessTypes> {
   }
 
   /** An option whose requests a leader has refused must be served in some run. */
-  obligations(): readonly ObligationResult[] {
-    const judged = [...this.requests.values()].filter(
-      ({ outcome, isToLeader }) => outcome === 'served' || (outcome === 'refused' && isToLeader),
-    );
-    return [...new Set(judged.map(({ option }) => option))].map((id) => {
-      const own = judged.filter(({ option }) => option === id);
-      return {
-        id,
-        isMet: own.some(({ outcome }) => outcome === 'served'),
-        reason: `because none of its requests was served; one response is ${formatResponse(own.at(-1)?.response)}`,
-        remedy: "Check the request that it returns and the system's isServed, or run more seeds.",
-        needsCampaign: true,
-      };
+  claims(): readonly Claim[] {
+    const remedy = "Check the request that it returns and the system's isServed, or run more seeds.";
+    return [...this.requests.values()].flatMap(({ option, outcome, isToLeader, response }) => {
+      if (outcome === 'served') return met(option);
+      if (outcome === 'open' || !isToLeader) return [];
+      const reason = `because none of its requests was served; one response is ${formatResponse(response)}`;
+      return missedByChance(option, reason, remedy);
     });
   }
 

@@ -30,7 +30,7 @@ function warnedSeeds(member: typeof correct, seeds: number): number {
   return Array.from({ length: seeds }, (_, seed) => system.generate(seed)).filter((input) => {
     const audit = system.audit(input, WHOLE_DEFINITION);
     const result = run({ ...system.build(input, true), watch: audit.watches });
-    return audit.results(result, []).some(({ id }) => id === 'a connected majority');
+    return audit.findings(result).claims.some(({ key }) => key === 'a connected majority');
   }).length;
 }
 

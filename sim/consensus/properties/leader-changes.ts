@@ -1,7 +1,8 @@
 import { moment } from '../../primitives/clock/duration.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
-import type { ObligationResult } from '../../checks/property/obligations.ts';
+import { warning } from '../../checks/property/claim.ts';
+import type { Claim } from '../../checks/property/claim.ts';
 import type { Monitor } from '../../checks/property/property.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { Leadership, ObservedCluster } from '../members/observed-cluster.ts';
@@ -47,7 +48,7 @@ export class LeaderChanges implements Monitor<ProcessTypes> {
     if (operationLabelOf(body) !== undefined) this.restart();
   }
 
-  obligations(): readonly ObligationResult[] {
+  claims(): readonly Claim[] {
     const { since, elections } = this.worst;
     if (elections < MIN_ELECTIONS) return [];
     const remedy =
@@ -55,7 +56,7 @@ export class LeaderChanges implements Monitor<ProcessTypes> {
         ? "If its election timeout is too short for this run's latency, declare consensus.electionTimeout."
         : 'Check why a leader steps down, or why its heartbeats do not keep a follower from campaigning.';
     const reason = `loses one leader after another: ${elections} were elected without a new fault or operation, after ${moment(since).slice(0, -4)}`;
-    return [{ id: 'a connected majority', isMet: false, reason, remedy, isWarning: true }];
+    return [warning('a connected majority', reason, remedy)];
   }
 
   private restart(): void {

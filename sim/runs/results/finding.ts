@@ -1,45 +1,12 @@
+import type { Finding } from '../../checks/property/claim.ts';
 import type { Activity, ExpectedService } from './activity.ts';
 import type { Outage, Recovery } from './outage.ts';
-
-/** An observation about a run that does not affect its verdict. */
-export interface Finding {
-  /** Category, the same in every run, such as `slow-disk`. */
-  readonly kind: string;
-  /** Tells findings of one kind apart, so that a campaign lists each. Default: it lists one of each kind. */
-  readonly key?: string;
-  /** Names of the nodes involved. */
-  readonly subjects: readonly string[];
-  /** The observation, in one sentence. */
-  readonly text: string;
-  /** The cause, shown on its own line. */
-  readonly reason?: string;
-  /** A hint for the fix. */
-  readonly remedy?: string;
-  /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
-  readonly times?: number;
-  /** The true time of the occurrence that the text describes, or of the first one. The HTML report links to it. */
-  readonly atMicros?: number;
-  /** Set if it reports a failed assertion of a program. Summaries list it before other exits. */
-  readonly isAssertion?: true;
-}
 
 /** The kind of the finding that a program has exited with an error. */
 export const PROGRAM_ENDED = 'program-ended';
 
-/** The kind of the finding that a property is undecided. */
-export const UNDECIDED = 'undecided';
-
 /** The kind of the finding that the user's configuration has a defect, or is not simulated as it is stated. */
 export const UNUSED_CONFIGURATION = 'unused-configuration';
-
-/** The kind of the finding that an obligation which is only a warning is not met. Its `key` is the obligation's id. */
-export const UNMET_OBLIGATION = 'unmet-obligation';
-
-/** The kind of the finding that an entry of `accept` names no cause. Its `key` is the signature that it has matched. */
-export const BROAD_ACCEPT = 'broad-accept';
-
-/** The kind of the finding that steps of a fixed order could not happen. */
-export const SKIPPED_STEPS = 'skipped-steps';
 
 /** The kind of the finding that planned faults were never injected. */
 export const FAULTS_WITHOUT_EFFECT = 'faults-without-effect';

@@ -9,10 +9,11 @@ import type { RunResult, RunSpec } from '../../world/spec/run-spec.ts';
 import type { Features } from './activity.ts';
 import type { Attempts } from './attempts.ts';
 import type { ClientWait } from './client-wait.ts';
-import type { Finding, RunAccount, RunCounts } from './finding.ts';
+import type { RunAccount, RunCounts } from './finding.ts';
 import type { ReportText } from './report-text.ts';
 import type { ServiceLevel } from './service-level.ts';
-import type { ObligationResult, Obligations } from '../../checks/property/obligations.ts';
+import type { Claim, Finding } from '../../checks/property/claim.ts';
+import type { Obligations } from '../../checks/property/obligations.ts';
 
 /** One run of a system: everything that the command needs to execute, report, trace and replay it. */
 export interface SystemRun<T extends ProcessTypes> {
@@ -53,8 +54,8 @@ export interface SystemRun<T extends ProcessTypes> {
 export interface RunObserver<T extends ProcessTypes> {
   /** The watches to attach to the run's world. */
   readonly watches: readonly Watch<T>[];
-  /** Returns the findings, after the run has ended. */
-  findings(result: RunResult): RunFindings;
+  /** Returns the findings, after the run has ended. `earlier` has those of the observers before it. */
+  findings(result: RunResult, earlier?: readonly Finding[]): RunFindings;
 }
 
 /** A spec that a system has built. It carries the observer of the system's findings, for callers that have only the spec. */
@@ -73,8 +74,8 @@ export interface RunFindings {
    * them.
    */
   readonly isRoutine?: true;
-  /** Which of its obligations the run has met, apart from the required properties. Absent if it has none. */
-  readonly obligations?: readonly ObligationResult[];
+  /** What else speaks against the run, apart from its properties, and what it has met. Absent if nothing. */
+  readonly claims?: readonly Claim[];
   /** See {@link SystemInput.features}. */
   readonly features?: Features;
   /** The number of members that form the system at the start. Reports call the others spares. Default: all. */
@@ -108,8 +109,6 @@ export interface RunFindings {
   readonly attempts?: readonly Attempts[];
   /** The faults that may have hidden a bug, by repairing it or by excusing its errors. Set only if the run has passed. */
   readonly suspectedFaults?: OmittedFaults;
-  /** The last time at which the run has seen each thing that can confirm or refute another run's suspicion. */
-  readonly lastSeen?: ReadonlyMap<string, Micros>;
 }
 
 /** The starts and exits of one program in a run. */

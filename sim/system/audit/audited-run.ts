@@ -1,6 +1,10 @@
 import type { SystemInput } from '../../runs/input/system-input.ts';
 import type { DefinitionScope } from '../../checks/property/obligations.ts';
-import type { Audit } from '../../runs/results/audit.ts';
+import type { Claim, Finding } from '../../checks/property/claim.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { RunResult } from '../../world/spec/run-spec.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import type { NormalDefinition } from '../definition/normal-definition.ts';
 import type { ObservedTimer } from '../../runs/input/pacing-timers.ts';
@@ -18,10 +22,22 @@ export interface AuditedRun {
   readonly lengthensOutages: boolean;
   /** Returns the timers from which rounds take their pace. There are none if the system gets no rounds. */
   readonly timers: () => readonly ObservedTimer[];
+  readonly view: WorldView<ProcessTypes>;
+  /** Records a claim, or with `isMet` refutes it. */
+  readonly claim: (claim: Claim, isMet?: boolean) => void;
 }
+
+/** Follows a run for an audit. */
+export interface AuditMonitor extends Monitor<ProcessTypes> {
+  /** Called after the run, however it has ended. `findings` are those of its other observers. */
+  onResult?(result: RunResult, findings: readonly Finding[]): void;
+}
+
+/** Claims which of the things that a definition asks for have not taken effect in a run. It is called at the run's start. */
+export type Audit = (run: AuditedRun) => AuditMonitor | void;
 
 /** A process that audits what only programs know, such as their records, builds and HTTP statuses. */
 export interface WithAudit {
-  /** It is called for one of the system's programs, and covers all of them. */
-  audit(this: void, run: AuditedRun): Audit;
+  /** Those of one of the system's programs are used, and cover all of them. */
+  readonly audits: readonly Audit[];
 }

@@ -5,12 +5,9 @@ import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import { FAULT_OPTIONS, drawnFaults, namesFault } from '../../runs/input/drawn-faults.ts';
 import type { StatedFault } from '../../runs/input/drawn-faults.ts';
 import type { Fault } from '../../primitives/plan/fault-plan.ts';
-import { doubt, warning } from '../../checks/property/obligations.ts';
-import type { ObligationResult } from '../../checks/property/obligations.ts';
-import { auditOf } from '../../runs/results/audit.ts';
-import type { Audit } from '../../runs/results/audit.ts';
+import { gap, missedByChance, warning } from '../../checks/property/claim.ts';
 import { pacingTimers } from '../../runs/input/pacing-timers.ts';
-import type { AuditedRun } from './audited-run.ts';
+import type { Audit, AuditedRun } from './audited-run.ts';
 
 /** What a kind of fault needs. `isPossible` is false only if the definition alone shows that it cannot occur. */
 interface Need {
@@ -112,52 +109,43 @@ const NEEDS: Readonly<Record<StatedFault, Need | null>> = {
 const ROOM_FOR_OUTAGES = 10 * MINUTE;
 
 /** Each kind of fault that the system names must be injected in some run. */
-export function faultAudit(run: AuditedRun): Audit {
-  if (!run.scope.generatesFaults) return auditOf([]);
-  const injected = new InjectedKinds(run);
+export const faultAudit: Audit = (run) => {
+  const { definition, scope, view, claim } = run;
+  if (!scope.generatesFaults) return;
+  const injected = new Set<StatedFault>();
+  // With other settings, or from a custom generator, another run may still get a kind that this one cannot.
+  const isFixed = definition.settings === undefined && definition.generate === undefined;
+  let lastCrashAt = -1;
   return {
-    watches: [(view) => ({ onFault: (fault, ended) => void (ended || injected.add(fault, view.now)) })],
-    results: () => [
-      ...FAULT_OPTIONS.filter((kind) => namesFault(run.definition.faults, kind)).flatMap((kind) =>
-        obligationOf(kind, injected.kinds.has(kind), run),
-      ),
-      ...(injected.kinds.has('longOutage') ? shortenedOutage(run) : []),
-    ],
+    onFault(fault, ended) {
+      if (ended) return;
+      for (const kind of kindsOf(fault, view.now === lastCrashAt, run)) injected.add(kind);
+      if (fault.kind === 'crash') lastCrashAt = view.now;
+    },
+    onResult() {
+      for (const kind of FAULT_OPTIONS) {
+        const [need, subject] = [NEEDS[kind], `the kind of fault '${kind}'`];
+        if (need === null || !namesFault(definition.faults, kind)) continue;
+        const remedy = `It needs ${need.what}. If the system has that, run more seeds.`;
+        if (injected.has(kind) || need.isPossible(run) || !isFixed)
+          claim(missedByChance(subject, 'because no run has injected it', remedy), injected.has(kind));
+        else claim(gap(subject, 'because it cannot occur in this system', `It needs ${need.what}.`));
+      }
+      if (injected.has('longOutage')) warnOfShortOutages(run);
+    },
   };
-}
-
-function obligationOf(kind: StatedFault, isMet: boolean, run: AuditedRun): readonly ObligationResult[] {
-  const need = NEEDS[kind];
-  if (need === null) return [];
-  const id = `the kind of fault '${kind}'`;
-  const remedy = `It needs ${need.what}.`;
-  // With other settings, or from a custom generator, another run may still get it.
-  const isFixed = run.definition.settings === undefined && run.definition.generate === undefined;
-  if (isMet || need.isPossible(run) || !isFixed) {
-    const reason = 'because no run has injected it';
-    return [
-      { id, isMet, reason, remedy: `${remedy} If the system has that, run more seeds.`, needsCampaign: true },
-    ];
-  }
-  return [doubt(id, 'because it cannot occur in this system', remedy)];
-}
+};
 
 /** The length of an outage matters to a system that is required to recover from it. */
-function shortenedOutage({
-  definition,
-  system,
-  input,
-  lengthensOutages,
-}: AuditedRun): readonly ObligationResult[] {
+function warnOfShortOutages({ definition, system, input, lengthensOutages, claim }: AuditedRun): void {
   const checksRecovery = system.properties.some(({ properties }) =>
     properties.some(({ kind }) => kind === 'eventually'),
   );
   const hasDefaults = !Array.isArray(definition.faults) && system.cluster === null;
-  if (lengthensOutages || !checksRecovery || !hasDefaults || input.span.chaos >= ROOM_FOR_OUTAGES) return [];
+  if (lengthensOutages || !checksRecovery || !hasDefaults || input.span.chaos >= ROOM_FOR_OUTAGES) return;
+  const remedy = "For up to six minutes, add faults: { also: ['longOutage'] }.";
   const reason = `are shortened to fit into ${formatDuration(phaseOf(input))} of faults`;
-  return [
-    warning('the long outages', reason, "For up to six minutes, add faults: { also: ['longOutage'] }."),
-  ];
+  claim(warning('the long outages', reason, remedy));
 }
 
 function phaseOf({ span, calibration }: AuditedRun['input']): Micros {
@@ -170,43 +158,29 @@ const MIN_OUTAGE_SHARE = 1 / 3;
 /** The max time between an overload's pause and its burst of requests. */
 const BURST_OFFSET = 10 * MILLISECOND;
 
-/** Classifies the injected faults by the names that the option `faults` has for them, including patterns. */
-class InjectedKinds {
-  readonly kinds = new Set<StatedFault>();
-  private readonly run: AuditedRun;
-  private lastCrashAt = -1;
-
-  constructor(run: AuditedRun) {
-    this.run = run;
-  }
-
-  add(fault: Fault, now: Micros): void {
-    const { system, input, definition } = this.run;
-    const key = faultKey(fault);
-    const isCrash = fault.kind === 'crash';
-    const isJointCrash = isCrash && now === this.lastCrashAt;
-    const isLong = 'for' in fault && (fault.for ?? 0) >= MIN_OUTAGE_SHARE * Math.min(phaseOf(input), MINUTE);
-    const isInBurst = ({ at }: { readonly at: Micros }): boolean => Math.abs(at - now) <= BURST_OFFSET;
-    const matches: readonly (readonly [StatedFault, boolean])[] = [
-      [key, true],
-      ['kill', isCrash && (fault.signal === 'SIGKILL' || system.programs.length === 0)],
-      ['clientCrash', isCrash && system.clients.includes(fault.node)],
-      ['startup', now <= (input.calibration?.start ?? -1)],
-      ['powerOutage', isJointCrash && fault.signal === undefined && system.programs.length > 0],
-      ['restartAll', isJointCrash && fault.signal !== undefined],
-      ['pauseInCallback', fault.kind === 'pause' && fault.when?.on === 'clock'],
-      ['longOutage', isLong && isCrash && fault.stays === 'down'],
-      [
-        'overload',
-        key === 'pause' && namesFault(definition.faults, 'overload') && input.plan.requests.some(isInBurst),
-      ],
-      ['backgroundTrials', key === 'holdResponse' || key === 'loseResponse'],
-      ['rounds', key === 'cut' && namesFault(definition.faults, 'rounds') && hasPace(this.run)],
-      // Every fault ends, and every node that is down starts again, at the latest when the recovery begins.
-      ['heal', key !== 'heal'],
-      ['restart', STOPPING.includes(key)],
-    ];
-    for (const [kind, isMatch] of matches) if (isMatch) this.kinds.add(kind);
-    if (isCrash) this.lastCrashAt = now;
-  }
+/** The names that the option `faults` has for a fault that begins, including patterns. `joinsCrash`: a node has just crashed. */
+function kindsOf(fault: Fault, joinsCrash: boolean, run: AuditedRun): readonly StatedFault[] {
+  const { system, input, definition, view } = run;
+  const key = faultKey(fault);
+  const isCrash = fault.kind === 'crash';
+  const isLong = 'for' in fault && (fault.for ?? 0) >= MIN_OUTAGE_SHARE * Math.min(phaseOf(input), MINUTE);
+  const hasBurst = (): boolean =>
+    input.plan.requests.some(({ at }) => Math.abs(at - view.now) <= BURST_OFFSET);
+  const matches: readonly (readonly [StatedFault, boolean])[] = [
+    [key, true],
+    ['kill', isCrash && (fault.signal === 'SIGKILL' || system.programs.length === 0)],
+    ['clientCrash', isCrash && system.clients.includes(fault.node)],
+    ['startup', view.now <= (input.calibration?.start ?? -1)],
+    ['powerOutage', isCrash && joinsCrash && fault.signal === undefined && system.programs.length > 0],
+    ['restartAll', isCrash && joinsCrash && fault.signal !== undefined],
+    ['pauseInCallback', fault.kind === 'pause' && fault.when?.on === 'clock'],
+    ['longOutage', isLong && isCrash && fault.stays === 'down'],
+    ['overload', key === 'pause' && namesFault(definition.faults, 'overload') && hasBurst()],
+    ['backgroundTrials', key === 'holdResponse' || key === 'loseResponse'],
+    ['rounds', key === 'cut' && namesFault(definition.faults, 'rounds') && hasPace(run)],
+    // Every fault ends, and every node that is down starts again, at the latest when the recovery begins.
+    ['heal', key !== 'heal'],
+    ['restart', STOPPING.includes(key)],
+  ];
+  return matches.flatMap(([kind, isMatch]) => (isMatch ? kind : []));
 }

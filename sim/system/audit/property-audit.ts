@@ -1,54 +1,44 @@
+import { missedByChance } from '../../checks/property/claim.ts';
+import type { Claim } from '../../checks/property/claim.ts';
 import { LEADER_COMMITS } from '../../consensus/properties/liveness-properties.ts';
-import type { ObligationResult } from '../../checks/property/obligations.ts';
-import type { PropertyInfo } from '../../checks/property/property.ts';
-import { auditOf } from '../../runs/results/audit.ts';
-import type { Audit } from '../../runs/results/audit.ts';
 import type { PropertyResult } from '../../world/spec/run-spec.ts';
-import type { AuditedRun } from './audited-run.ts';
+import type { Audit, AuditedRun } from './audited-run.ts';
 
 /**
  * A listed property that no run exercises makes the result vacuous, unless its monitor has found nothing to inspect. This
  * audit covers that exception: each entry of `properties` must inspect something in some run.
  */
-export function propertyAudit({ system }: AuditedRun): Audit {
-  return {
-    results: ({ properties }) =>
-      system.listedProperties.flatMap((family) =>
-        inspection(family.properties, properties, {
-          id: family.name,
-          reason: 'because it has found nothing to inspect in any run',
-          remedy: 'The reference says what it needs. If it does not apply to this system, remove it.',
-          needsCampaign: true,
-        }),
-      ),
-  };
-}
+export const propertyAudit: Audit = (run) => ({
+  onResult({ properties: all }) {
+    const reason = 'because it has found nothing to inspect in any run';
+    const remedy = 'The reference says what it needs. If it does not apply to this system, remove it.';
+    for (const { name, properties } of run.system.listedProperties) {
+      const results = all.filter(({ id }) => properties.some((info) => info.id === id));
+      claimIfIdle(run, results, missedByChance(name, reason, remedy));
+    }
+  },
+});
 
-/** A cluster that is never required to commit can be stuck in a run that passes. */
-export function consensusAudit({ system, scope }: AuditedRun): Audit {
-  if (system.cluster === null || !scope.generatesFaults) return auditOf([]);
+/** A cluster must serve what it declares. One that is never required to commit can be stuck in a run that passes. */
+export const consensusAudit: Audit = (run) => {
+  const parts = run.system.cluster?.auditors(run.view);
+  if (parts === undefined) return;
   return {
-    results: ({ properties }) =>
-      inspection([LEADER_COMMITS], properties, {
-        id: LEADER_COMMITS.id,
-        reason: 'because no write was sent after the faults',
-        remedy: 'Declare the request that commits an entry, in consensus.write.',
-        needsCampaign: true,
-      }),
+    parts,
+    onResult({ properties }) {
+      for (const each of parts.flatMap((part) => part.claims())) run.claim(each);
+      const results = properties.filter(({ id }) => run.scope.generatesFaults && id === LEADER_COMMITS.id);
+      const remedy = 'Declare the request that commits an entry, in consensus.write.';
+      const reason = 'because no write was sent after the faults';
+      claimIfIdle(run, results, missedByChance(LEADER_COMMITS.id, reason, remedy));
+    },
   };
-}
+};
 
-/** Returns whether one of the properties was exercised. Returns nothing if the verdict already says why none was. */
-function inspection(
-  infos: readonly PropertyInfo[],
-  all: readonly PropertyResult[],
-  obligation: Omit<ObligationResult, 'isMet'>,
-): readonly ObligationResult[] {
-  const results = all.filter(({ id }) => infos.some((info) => info.id === id));
+/** Claims that none of the properties was exercised, unless the verdict already says why. */
+function claimIfIdle({ claim }: AuditedRun, results: readonly PropertyResult[], idle: Claim): void {
   const isMet = results.some(({ exercised, excused }) => exercised > 0 || excused !== undefined);
-  return isMet || (results.length > 0 && results.every(hadNothingToInspect))
-    ? [{ ...obligation, isMet }]
-    : [];
+  if (isMet || (results.length > 0 && results.every(hadNothingToInspect))) claim(idle, isMet);
 }
 
 function hadNothingToInspect({ isWaived, undecided, couldNotFail }: PropertyResult): boolean {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mergeClaims } from '../../checks/property/claim.ts';
 import { SECOND } from '../../primitives/clock/micros.ts';
 import { always } from '../../checks/invariants/always.ts';
 import type { Process, ProcessTypes } from '../../primitives/process/process.ts';
@@ -16,7 +17,7 @@ const forwarder: Process<ProcessTypes> = {
   },
 };
 
-/** Makes a run with requests to the server at these times, and returns the obligations that it does not meet. */
+/** Makes a run with requests to the server at these times, and returns the claims that it does not meet. */
 function unmetWithRequestsAt(server: Process<ProcessTypes>, scope: DefinitionScope, ...seconds: number[]) {
   const system = defineSystem({
     nodes: { server, ann: { process: idle, group: 'client' }, bob: { process: idle, group: 'client' } },
@@ -31,14 +32,14 @@ function unmetWithRequestsAt(server: Process<ProcessTypes>, scope: DefinitionSco
   const input = { ...system.generate(1), plan: { faults: [], requests } };
   const audit = system.audit?.(input, scope);
   const result = run({ ...system.build(input), watch: audit?.watches });
-  return audit?.results(result, []).filter(({ isMet }) => !isMet);
+  return mergeClaims(audit?.findings(result).claims ?? []).filter(({ isMet }) => !isMet);
 }
 
 const LISTED: DefinitionScope = { generatesFaults: false, requests: 'listed' };
 
 it('warns of a client without requests that never does anything', () => {
   expect(unmetWithRequestsAt(idle, WHOLE_DEFINITION, 1)).toMatchObject([
-    { id: 'the client bob', isWarning: true },
+    { text: 'the client bob has handled no request, message or timer' },
   ]);
 });
 
@@ -48,7 +49,7 @@ it('accepts a client that only receives messages', () => {
 
 it('reports a listed request that comes after the end of the run', () => {
   expect(unmetWithRequestsAt(idle, LISTED, 360, 1)).toMatchObject([
-    { id: 'the request at 6m', reason: 'because the run ends before it' },
+    { severity: 'gap', text: 'the request at 6m, because the run ends before it' },
   ]);
 });
 

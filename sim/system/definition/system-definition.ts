@@ -1,4 +1,4 @@
-import type { ObligationResult, DefinitionScope } from '../../checks/property/obligations.ts';
+import type { DefinitionScope } from '../../checks/property/obligations.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../debugging/explain/variation.ts';
@@ -17,12 +17,12 @@ import type { Headline } from '../../checks/property/headline.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
 import type { WorldView } from '../../checks/property/world-view.ts';
 import type { Stream } from '../../primitives/random/stream.ts';
-import type { Finding } from '../../runs/results/finding.ts';
+import type { Finding } from '../../checks/property/claim.ts';
 import type { RunObserver, SystemRun } from '../../runs/results/system-run.ts';
 import type { SearchDefaults, SearchSubject } from '../../search/search-subject.ts';
 import type { ClientTerms } from '../../checks/service/client-waits.ts';
 import type { Objectives, StatedObjectives } from '../../checks/service/objectives.ts';
-import type { RunResult, RunSpec } from '../../world/spec/run-spec.ts';
+import type { RunSpec } from '../../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NetworkProfile, NodeSpec } from '../../world/spec/system.ts';
 import type { StatedFaults } from '../../runs/input/drawn-faults.ts';
@@ -31,7 +31,6 @@ import type { KnownBugs } from './system-module.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
 import type { ProgramProfile } from '../../runs/input/calibration.ts';
 import type { Duration } from '../../primitives/clock/duration.ts';
-import type { Audit } from '../../runs/results/audit.ts';
 
 /**
  * A node with options.
@@ -243,9 +242,7 @@ export interface DefinedSystem {
    */
   observe?(input: SystemInput, whole: boolean): RunObserver<ProcessTypes>;
   /** Creates the observer that says which of the things that the definition asks for take effect in a run. */
-  audit?(input: SystemInput, scope: DefinitionScope): Audit;
-  /** Returns further obligations of a run, for a system that wraps another. */
-  obligations?(input: SystemInput, result: RunResult): readonly ObligationResult[];
+  audit?(input: SystemInput, scope: DefinitionScope): RunObserver<ProcessTypes>;
   /** Classifies client requests and responses. Default: {@link ANY_CLIENT}. */
   readonly clientTerms?: ClientTerms;
   /** Variants of a run with other settings, which `explain` tries. */

@@ -45,7 +45,7 @@ function warningsOf(parts: object) {
   const input = system.generate(1);
   const audit = system.audit?.(input, WHOLE_DEFINITION);
   const result = run({ ...system.build(input), watch: audit?.watches ?? [] });
-  return audit?.results(result, []).filter(({ isMet, isWarning }) => !isMet && isWarning);
+  return audit?.findings(result).claims?.filter(({ isMet, severity }) => !isMet && severity === undefined);
 }
 
 it('about half of the seeds have rounds, and the others keep their plans', () => {
@@ -126,7 +126,7 @@ it('defining a system runs none of its processes, and generating survives their 
 it('names the duration that fits a long timeout, which then gets no warning', () => {
   const nodes = membersWith(40 * SECOND);
   expect(warningsOf({ nodes })).toMatchObject([
-    { id: 'the timer silence', remedy: expect.stringContaining("duration: '6m40s'") as unknown },
+    { key: 'the timer silence', remedy: expect.stringContaining("duration: '6m40s'") as unknown },
   ]);
   expect(warningsOf({ nodes, duration: '6m40s' })).toEqual([]);
 });

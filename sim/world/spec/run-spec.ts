@@ -8,7 +8,7 @@ import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../checks/property/violation.ts';
 import type { AcceptedFailure, AcceptedResult } from '../../checks/property/accepted-failure.ts';
 import type { ExcusedChecks, Exemption } from '../../checks/property/excuse.ts';
-import type { ObligationResult } from '../../checks/property/obligations.ts';
+import type { Claim } from '../../checks/property/claim.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -120,8 +120,8 @@ export interface RunResult {
   readonly neverStarted?: string;
   /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
   readonly skippedSteps?: readonly number[];
-  /** The obligations that monitors have derived, such as that a field which an invariant reads exists. Absent if there are none. */
-  readonly monitorObligations?: readonly ObligationResult[];
+  /** What monitors have claimed, such as that an invariant reads a field which never exists. Absent if nothing. */
+  readonly claims?: readonly Claim[];
   /** What the system was still waiting for at the end; null if nothing, or unknown. */
   readonly waitingFor: string | null;
 }

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import { TOO_MANY_REQUESTS } from '../flow/step.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
-import type { Gap } from '../lab/gap.ts';
+import type { Claim } from '../../../../sim/checks/property/claim.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Experiment, isFailure } from '../lab/experiment.ts';
 import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
@@ -37,7 +37,7 @@ export interface Survey extends Footprint {
   readonly refusal?: Refusal | undefined;
   readonly timing: Timing;
   /** The queues in which it has left a job pending. */
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly Claim[];
 }
 
 const MARGIN = 30 * MILLISECOND;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { plainPaint } from '../../../../reports/index.ts';
-import { checkResult } from '../../check-report.ts';
+import { checkResult } from '../../check-verdict.ts';
 import { checkSummary } from '../../report/check-summary.ts';
 import type { InPlaceRequest } from '../check-in-place.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-memory.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../../../reports/index.ts';
-import { checkVerdict } from '../../check-report.ts';
+import { checkVerdict } from '../../check-verdict.ts';
 import { checkDocument } from '../../report/check-document.ts';
 import { checkSummary } from '../../report/check-summary.ts';
 import type { Opener } from '../hub/proxied-connection.ts';

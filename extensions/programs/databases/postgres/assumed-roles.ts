@@ -1,5 +1,5 @@
-import { doubt } from '../../../../sim/checks/property/obligations.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { gap } from '../../../../sim/checks/property/claim.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Server } from './server.ts';
 
@@ -30,7 +30,7 @@ export async function doubtAssumedRoles(program: RunningProgram, server: Server)
     const reason = `because the schema does not name the role ${user}, which is therefore a superuser`;
     const remedy =
       'Grant that role its rights in the schema. If no policy applies to it, create it with SUPERUSER BYPASSRLS.';
-    recordObligation((node) => doubt(`the row-level security of ${node}`, reason, remedy), program);
+    recordClaim((node) => gap(`the row-level security of ${node}`, reason, remedy), program);
   }
 }
 

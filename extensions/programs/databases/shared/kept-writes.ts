@@ -1,5 +1,5 @@
-import { doubt } from '../../../../sim/checks/property/obligations.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { gap } from '../../../../sim/checks/property/claim.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
 
 /** Why a server has acknowledged writes that are not synced, as a clause that follows `although`, and how to sync them. */
 export interface UnsyncedWrites {
@@ -12,8 +12,8 @@ export interface UnsyncedWrites {
  * the simulated disk loses data, and this server uses the real one.
  */
 export function doubtKeptWrites({ cause, remedy }: UnsyncedWrites): void {
-  recordObligation((node) =>
-    doubt(
+  recordClaim((node) =>
+    gap(
       `the power loss of ${node}`,
       `because it has lost no data, although ${cause}`,
       `${remedy} To accept the risk, give the system faults: { except: ['crash', 'powerOutage'] }.`,

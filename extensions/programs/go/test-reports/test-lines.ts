@@ -4,7 +4,7 @@ import type { Paint } from '../../../../reports/terminal/paint.ts';
 import { testsOf } from './test-results.ts';
 import type { PackageResult, TestFailure, TestResult, TestRun } from './test-results.ts';
 import { NEEDS_PREDECESSORS, isUnbuilt, testVerdict } from './test-verdict.ts';
-import { formatUndecided, outcomeLabel } from '../../../../reports/verdict/verdict-texts.ts';
+import { formatClaims, outcomeLabel } from '../../../../reports/verdict/verdict-texts.ts';
 
 /** The most seeds that a failure lists, and the most tests that a cause lists. */
 const MAX_LISTED = 5;
@@ -73,7 +73,7 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
   const verdict = testVerdict(packages);
   const outcome = isUnbuilt(packages) ? 'violated' : verdict.outcome;
   const label = outcomeLabel(outcome, paint, outcome === 'violated' ? 'FAILED' : undefined);
-  const undecided = outcome === 'incomplete' ? formatUndecided(verdict) : [];
+  const undecided = outcome === 'incomplete' ? formatClaims(verdict.undecided) : [];
   const dependent = tests.filter(({ status, after }) => status === 'passed' && after !== undefined).length;
   const parts = [
     tests.length === 0 ? 'no test has run' : formatCounts(tests),

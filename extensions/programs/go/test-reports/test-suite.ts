@@ -3,7 +3,7 @@ import type { JunitCase, JunitOutcome, JunitSuite } from '../../../../reports/ju
 import { failureDetails, failureTitle } from './test-lines.ts';
 import type { PackageResult, TestResult } from './test-results.ts';
 import { completedOutcome } from '../../../../reports/junit/verdict-case.ts';
-import { formatUndecided } from '../../../../reports/verdict/verdict-texts.ts';
+import { formatClaims } from '../../../../reports/verdict/verdict-texts.ts';
 import { testVerdict } from './test-verdict.ts';
 
 /** The failure of a test that only the real `go test` can run. */
@@ -14,15 +14,13 @@ export function packageSuite(result: PackageResult, requiresComplete = false): J
   const verdict = testVerdict([result]);
   const cases = [...casesOf(result)];
   if (result.kind === 'tested' && verdict.undecided.length > 0) {
-    const texts = formatUndecided(verdict);
+    const texts = formatClaims(verdict.undecided);
     // Other packages may have tests that run.
     const outcome = completedOutcome(
       { ...verdict, outcome: verdict.outcome === 'vacuous' ? 'incomplete' : verdict.outcome },
       requiresComplete,
-      {
-        message: `undecided: ${texts[0]}`,
-        text: texts.join('\n'),
-      },
+      `undecided: ${texts[0]}`,
+      texts.join('\n'),
     );
     cases.push({ name: COMPLETED, realMs: 0, outcome });
   }

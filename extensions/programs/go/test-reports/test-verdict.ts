@@ -1,6 +1,7 @@
 import { defineExcuse } from '../../../../sim/index.ts';
-import { verdictOf } from '../../../../reports/verdict/verdict.ts';
-import type { Claim, Verdict } from '../../../../reports/verdict/verdict.ts';
+import type { Claim } from '../../../../sim/index.ts';
+import { claimsOf, verdictOf } from '../../../../reports/verdict/verdict.ts';
+import type { Verdict } from '../../../../reports/verdict/verdict.ts';
 import { testsOf } from './test-results.ts';
 import type { PackageResult, TestResult } from './test-results.ts';
 
@@ -20,15 +21,20 @@ export const NEEDS_PREDECESSORS = defineExcuse({
 /** The verdict on some packages. */
 export function testVerdict(packages: readonly PackageResult[]): Verdict {
   const tests = testsOf(packages);
-  const unbuilt = packages.filter(({ kind }) => kind === 'not-built');
-  return verdictOf({
-    claims: [
-      ...tests.map(claimOf),
-      ...unbuilt.map(({ importPath: id }) => ({ id, held: 0, violated: 0, undecided: 1, isRequired: false })),
-    ],
-    untested: tests.some(({ status }) => status === 'passed') ? [] : ['no test has passed'],
-    isCutShort: packages.some((each) => each.kind === 'tested' && each.isCutShort === true),
-    isSample: false,
+  const claims = [
+    ...claimsOf(
+      'failure',
+      tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])),
+    ),
+    ...claimsOf('untested', tests.some(({ status }) => status === 'passed') ? [] : ['no test has passed']),
+    ...tests.filter(({ status }) => status === 'not-run').map(gapOf),
+    ...claimsOf(
+      'gap',
+      packages.flatMap(({ kind, importPath }) => (kind === 'not-built' ? importPath : [])),
+    ),
+  ];
+  return verdictOf(claims, {
+    isCutShort: packages.some((each) => each.kind === 'tested' && each.isCutShort),
   });
 }
 
@@ -37,21 +43,14 @@ export function isUnbuilt(packages: readonly PackageResult[]): boolean {
   return packages.some(({ kind }) => kind === 'not-built') && testVerdict(packages).outcome !== 'violated';
 }
 
-function claimOf({ name, status, runs, failedSeeds, shown, cause = '', native }: TestResult): Claim {
-  // A pass of `go test` does not show that the lack has caused the failure: another schedule or clock may have.
-  const isUndecided = status === 'not-run';
+/** A pass of `go test` does not show that a lack has caused the failure: another schedule or clock may have. */
+function gapOf({ name, runs, failedSeeds, shown, cause = '', native }: TestResult): Claim {
   const remedy =
     runs === 0 && native === undefined
       ? 'With --native, go test runs it.'
       : shown.outcome.kind === 'failed' && native === undefined
         ? LACKS_SOMETHING.remedy
         : 'To accept a test that cannot run, leave it out with --skip.';
-  return {
-    id: name,
-    held: status === 'passed' ? runs : 0,
-    violated: status === 'failed' ? Math.max(1, failedSeeds.length) : 0,
-    undecided: isUndecided ? Math.max(1, failedSeeds.length) : 0,
-    isRequired: false,
-    ...(isUndecided && { example: { ...(runs > 0 && { seed: shown.seed }), reason: cause, remedy } }),
-  };
+  const seed = runs > 0 && { runs: failedSeeds.length, firstSeed: shown.seed };
+  return { kind: 'not-run', severity: 'gap', text: `${name}, ${cause}`, remedy, ...seed };
 }

@@ -1,8 +1,6 @@
 import { faultKey } from '../../../../sim/index.ts';
-import type { Fault, ProcessTypes, WorldView } from '../../../../sim/index.ts';
-import type { Audit } from '../../../../sim/runs/results/audit.ts';
-import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
-import { LINK_FAULTS, effectOf, needsEffect } from '../../../../sim/system/audit/effect-audit.ts';
+import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
+import { LINK_FAULTS, hasEffect, needsEffect, noEffect } from '../../../../sim/system/audit/effect-audit.ts';
 import { lastResultOf } from '../../calls/response-faults.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
@@ -55,53 +53,41 @@ const EFFECTS = {
 type Kind = keyof typeof EFFECTS;
 
 /** Each of these kinds of fault that the system or its scenario names must have an effect in some run. */
-export function effectAudit(run: AuditedRun): Audit {
-  const injected = new Map<Kind, boolean>();
-  const usedDisks = new Set<string>();
-  let hasNetworkDisk = false;
-  const kindOf = (fault: Fault): Kind | undefined =>
-    (Object.keys(EFFECTS) as Kind[]).find((each) => each === faultKey(fault));
+export const effectAudit: Audit = (run) => {
+  const { view, system, claim } = run;
+  /** The kinds that were injected, and may still show an effect. */
+  const idle = new Set<Kind>();
   /** These uses show in no event. A process that has ended takes its record with it, so each fault is a time to look. */
-  const inspectDisks = (view: WorldView<ProcessTypes>): void => {
+  const inspectDisks = (): void => {
     for (const program of runningPrograms(view)) {
-      hasNetworkDisk ||= [...program.files.mounts.values()].some((store) => store instanceof NetworkDisk);
+      // The traffic of a network disk depends on the links, but has no messages.
+      if ([...program.files.mounts.values()].some((store) => store instanceof NetworkDisk))
+        for (const kind of LINK_FAULTS) claim(hasEffect(kind));
       for (const [kind, { usesDisk }] of Object.entries<Effect>(EFFECTS))
-        if (usesDisk?.(program) === true) usedDisks.add(kind);
+        if (usesDisk?.(program) === true) claim(hasEffect(kind));
     }
   };
   return {
-    watches: [
-      (view) => ({
-        onFault(fault, ended) {
-          const kind = kindOf(fault);
-          inspectDisks(view);
-          if (ended || kind === undefined || !('node' in fault) || !needsEffect(run, kind)) return;
-          const node = Array.from({ length: view.nodeCount }, (_, each) => view.name(each)).indexOf(
-            fault.node,
-          );
-          const program = programOf(view.state(node));
-          const { hits, usesDisk }: Effect = EFFECTS[kind];
-          // A database writes in its own process.
-          const mayUseDisk = usesDisk !== undefined && run.system.databases.includes(fault.node);
-          // A fault that has waited for a phase of a session has found one.
-          const isHit = hits !== undefined && ('when' in fault || (program !== undefined && hits(program)));
-          injected.set(kind, injected.get(kind) === true || isHit || mayUseDisk);
-        },
-        onEnd: () => inspectDisks(view),
-        onNote(_node, note) {
-          for (const [kind, isMet] of injected) {
-            const { showsIn }: Effect = EFFECTS[kind];
-            if (!isMet && showsIn?.(note) === true) injected.set(kind, true);
-          }
-        },
-      }),
-    ],
-    results: () => [
-      ...[...injected].map(([kind, isMet]) =>
-        effectOf(run, kind, EFFECTS[kind].needs, isMet || usedDisks.has(kind)),
-      ),
-      // The traffic of a network disk depends on the links, but has no messages.
-      ...(hasNetworkDisk ? LINK_FAULTS.map((kind) => effectOf(run, kind, 'a message', true)) : []),
-    ],
+    onFault(fault, ended) {
+      const kind = (Object.keys(EFFECTS) as Kind[]).find((each) => each === faultKey(fault));
+      inspectDisks();
+      if (ended || kind === undefined || !('node' in fault) || !needsEffect(run, kind)) return;
+      const node = Array.from({ length: view.nodeCount }, (_, each) => view.name(each)).indexOf(fault.node);
+      const program = programOf(view.state(node));
+      const { needs, hits, usesDisk }: Effect = EFFECTS[kind];
+      // A database writes in its own process.
+      const mayUseDisk = usesDisk !== undefined && system.databases.includes(fault.node);
+      // A fault that has waited for a phase of a session has found one.
+      const isHit = hits !== undefined && ('when' in fault || (program !== undefined && hits(program)));
+      claim(noEffect(run, kind, needs), isHit || mayUseDisk);
+      idle.add(kind);
+    },
+    onEnd: inspectDisks,
+    onNote(_node, note) {
+      for (const kind of idle) {
+        const { showsIn }: Effect = EFFECTS[kind];
+        if (showsIn?.(note) === true && idle.delete(kind)) claim(hasEffect(kind));
+      }
+    },
   };
-}
+};

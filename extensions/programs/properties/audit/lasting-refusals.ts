@@ -1,6 +1,7 @@
-import type { Micros, ObligationResult } from '../../../../sim/index.ts';
+import type { Claim, Micros } from '../../../../sim/index.ts';
+import { failure, met, seen, suspected } from '../../../../sim/checks/property/claim.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
-import { kindOf } from '../ready-made/operations.ts';
+import { formatOperation, kindOf } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END } from '../responses.ts';
 
@@ -23,51 +24,58 @@ const FAILURE_IN_BODY = Infinity;
 export const TOO_MANY_REQUESTS = 429;
 
 /** The number of equal outcomes at the end of a run that make a change lasting. */
-export const MIN_LASTING = 3;
+const MIN_LASTING = 3;
+
+/** Why a status that has replaced a success for good is a failure, once a run without faults has confirmed that. */
+const SINCE_A_FAULT = 'which first came after a fault, and lasted to the end of the run';
 
 /**
- * Returns the obligations for the statuses that have replaced the success of one kind of request for good. Each is met if
- * the workload causes that status by itself in any run. `responses` are those to that kind, oldest first.
+ * Suspects each status that has replaced the success of one kind of request for good, unless the workload causes it by itself
+ * in any run. Also records when each status was last seen. `responses` are those to that kind, oldest first.
  */
-export function lastingRefusals(responses: readonly Completed[], seed: unknown): readonly ObligationResult[] {
+export function lastingRefusals(responses: readonly Completed[]): readonly Claim[] {
   const alike = responses.map(withFailureInBody);
+  const kind = kindOf(alike[0]?.request);
   const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
   statuses.delete(TOO_MANY_REQUESTS);
-  return [...statuses].flatMap((status): ObligationResult[] => {
+  const suspicions = [...statuses].flatMap((status) => {
     const isLoss = [...DENIALS, NOT_FOUND].includes(status);
     const cause = isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status);
-    if (cause === null) return [];
-    const kind = kindOf(alike[0]?.request);
-    const id = outcomeName(status, kind);
-    if (cause === 'workload') return [{ id, isMet: true, reason: '' }];
+    if (cause !== 'fault') return cause === null ? [] : met(outcomeName(status, kind));
     const damage = isLoss
       ? 'destroyed a key, a session or data'
       : 'left a lock, a closed connection or half-written data behind';
-    return [
-      {
-        id,
-        isMet: false,
-        reason: `which first came after a fault, and lasted to the end of the run with seed ${String(seed)}`,
-        remedy: `A fault may have ${damage}. If that response is meant, say so with the option isServed.`,
-        property: ANSWERS_IN_THE_END,
-        suspicion: {
-          kind: 'without-faults',
-          contrary: outcomeName(0, kind),
-          since: startOfRefusals(alike, status),
-        },
-        ...(!isLoss && { needsCampaign: true }),
-      },
-    ];
+    const remedy = `A fault may have ${damage}. If that response is meant, say so with the option isServed.`;
+    const claim = suspected(failure(outcomeName(status, kind), SINCE_A_FAULT, remedy), ANSWERS_IN_THE_END, {
+      kind: 'without-faults',
+      contrary: outcomeName(0, kind),
+      since: startOfRefusals(alike, status),
+    });
+    return isLoss ? claim : { ...claim, scope: 'campaign' as const };
   });
+  const outcomes = alike.map(({ status = 0, requestedAt }) => seen(outcomeName(status, kind), requestedAt));
+  return [...suspicions, ...outcomes.reverse()];
 }
 
-/** Returns the last time of each status of each kind of request, by the ids and contraries of {@link lastingRefusals}. */
-export function lastOutcomes(responses: readonly Completed[]): ReadonlyMap<string, Micros> {
-  return new Map(
-    responses
-      .map(withFailureInBody)
-      .map(({ status = 0, request, requestedAt }) => [outcomeName(status, kindOf(request)), requestedAt]),
-  );
+/** Like {@link lastingRefusals}, for a system whose option `isServed` has declared which responses are successes. */
+export function lastingUnserved(
+  alike: readonly Completed[],
+  isServed: (response: unknown) => unknown,
+): readonly Claim[] {
+  const kind = kindOf(alike[0]?.request);
+  const [successes, refusals] = [`the successes of ${kind}`, `the refusals of ${kind}`];
+  const isSuccess = ({ response }: Completed): boolean => isServed(response) !== false;
+  const outcomes = alike
+    .map((each) => seen(isSuccess(each) ? successes : refusals, each.requestedAt))
+    .reverse();
+  const final = alike.slice(alike.findLastIndex(isSuccess) + 1);
+  const [first, last] = [final[0], final.at(-1)];
+  if (first === undefined || last === undefined || final.length < MIN_LASTING || first === alike[0])
+    return outcomes;
+  const reason = 'which were not served according to isServed to the end of the run';
+  const claim = failure(refusals, reason, `The last one: ${formatOperation(last)}`);
+  const suspicion = { kind: 'without-faults', contrary: successes, since: first.requestedAt } as const;
+  return [suspected(claim, ANSWERS_IN_THE_END, suspicion), ...outcomes];
 }
 
 function outcomeName(status: number, kind: string): string {

@@ -1,8 +1,7 @@
 import { propertyIdOf } from '../../../../sim/index.ts';
-import type { ObligationResult, ProcessTypes, PropertyFamily } from '../../../../sim/index.ts';
-import { doubt } from '../../../../sim/checks/property/obligations.ts';
-import type { Audit } from '../../../../sim/runs/results/audit.ts';
-import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import type { ProcessTypes, PropertyFamily } from '../../../../sim/index.ts';
+import { gap, warning } from '../../../../sim/checks/property/claim.ts';
+import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
 import { assertionNote } from '../../node/assert/assertion-notes.ts';
 
 /** The records of `lockstep/assert` that check nothing by themselves, with the properties that read them. */
@@ -34,7 +33,7 @@ const READY_MADE = [
 ];
 
 /** Whatever programs record with `lockstep/assert` must be read by a property, an objective or a monitor. */
-export function recordAudit({ system, input }: AuditedRun): Audit {
+export const recordAudit: Audit = ({ system, input, claim }) => {
   const kinds = new Set<string>();
   /** Whether each call of `sometimes` has held, by its sentence. */
   const goals = new Map<string, boolean>();
@@ -45,32 +44,22 @@ export function recordAudit({ system, input }: AuditedRun): Audit {
     readers.some((name) => names.includes(name)) ||
     (kind === 'operation' && input.objectives !== undefined);
   return {
-    watches: [
-      () => ({
-        onNote(_node, observed) {
-          const note = assertionNote(observed);
-          if (note !== null) kinds.add(note.kind);
-          if (note?.kind === 'sometimes')
-            goals.set(note.sentence, note.holds || goals.get(note.sentence) === true);
-        },
-      }),
-    ],
-    results: () => [
-      ...RECORDS.filter((record) => kinds.has(record.kind) && !isRead(record)).map(({ call, add }) =>
-        doubt(`the calls of ${call}`, 'because no property reads them', `Add ${add} to the system.`),
-      ),
-      ...[...goals]
-        .filter(([sentence]) => !names.includes(propertyIdOf(sentence)))
-        .map(([sentence, isMet]): ObligationResult => ({
-          id: `sometimes('${sentence}')`,
-          isMet,
-          reason: 'was never true',
-          remedy: 'To require it, add the same call to the properties, imported from lockstep.',
-          isWarning: true,
-        })),
-    ],
+    onNote(_node, observed) {
+      const note = assertionNote(observed);
+      if (note !== null) kinds.add(note.kind);
+      if (note?.kind === 'sometimes')
+        goals.set(note.sentence, note.holds || goals.get(note.sentence) === true);
+    },
+    onResult() {
+      for (const { call, add } of RECORDS.filter((record) => kinds.has(record.kind) && !isRead(record)))
+        claim(gap(`the calls of ${call}`, 'because no property reads them', `Add ${add} to the system.`));
+      const remedy = 'To require it, add the same call to the properties, imported from lockstep.';
+      for (const [sentence, isMet] of goals)
+        if (!names.includes(propertyIdOf(sentence)))
+          claim(warning(`sometimes('${sentence}')`, 'was never true', remedy), isMet);
+    },
   };
-}
+};
 
 function isCustomMonitor({ name, properties }: PropertyFamily<ProcessTypes>): boolean {
   return !READY_MADE.includes(name) && !properties.some(({ sentence }) => propertyIdOf(sentence) === name);

@@ -1,8 +1,7 @@
 import { MILLISECOND } from '../../../../sim/index.ts';
-import type { Monitor, ObligationResult, ProcessTypes, WorldView } from '../../../../sim/index.ts';
+import { missed } from '../../../../sim/checks/property/claim.ts';
 import { normalizeMessage } from '../../../../sim/checks/property/signature.ts';
-import type { Audit } from '../../../../sim/runs/results/audit.ts';
-import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import type { ClientSessions, RepeatedError } from '../../databases/shared/client-sessions.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
@@ -39,26 +38,8 @@ interface Suspicion {
  * A fault excuses the server errors around it, because calls fail or time out. But if a 500 has followed each conflict
  * that a database has reported, and no connection has failed meanwhile, the service does not handle that conflict.
  */
-export function rejectedStatementAudit({ input: { seed } }: AuditedRun): Audit {
+export const rejectedStatementAudit: Audit = ({ view, claim }) => {
   const suspicions: Suspicion[] = [];
-  const doubtOf = ({ message }: Suspicion): ObligationResult => ({
-    id: `the server errors after "${normalizeMessage(shorten(message))}"`,
-    isMet: false,
-    reason: `because with seed ${seed}, a 500 has followed each time that the database reported: ${shorten(message)}`,
-    remedy: "Handle that error, or name it in the program's option tolerate.",
-  });
-  const isUnhandled = ({ sessions, kind, responses }: Suspicion): boolean =>
-    responses >= errorsOf(sessions, kind).reduce((sum, { times }) => sum + times, 0);
-  return {
-    watches: [(view) => suspicionMonitor(view, suspicions)],
-    results: ({ properties, violation }) =>
-      violation === null && properties.some(({ id }) => id === NO_SERVER_ERRORS)
-        ? suspicions.filter(isUnhandled).map(doubtOf)
-        : [],
-  };
-}
-
-function suspicionMonitor(view: WorldView<ProcessTypes>, suspicions: Suspicion[]): Monitor<ProcessTypes> {
   const faults = new FaultAftermath(view);
   return {
     parts: [faults],
@@ -81,8 +62,17 @@ function suspicionMonitor(view: WorldView<ProcessTypes>, suspicions: Suspicion[]
         }
       }
     }),
+    onResult({ properties }) {
+      if (!properties.some(({ id }) => id === NO_SERVER_ERRORS)) return;
+      const remedy = "Handle that error, or name it in the program's option tolerate.";
+      for (const { sessions, kind, message, responses } of suspicions) {
+        if (responses < errorsOf(sessions, kind).reduce((sum, { times }) => sum + times, 0)) continue;
+        const reason = `because a 500 has followed each time that the database reported: ${shorten(message)}`;
+        claim(missed(`the server errors after "${normalizeMessage(shorten(message))}"`, reason, remedy));
+      }
+    },
   };
-}
+};
 
 function errorsOf({ errors }: ClientSessions, kind: RegExp): readonly RepeatedError[] {
   return [...errors.values()].filter(({ message }) => kind.test(message));

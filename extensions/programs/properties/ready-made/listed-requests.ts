@@ -1,3 +1,4 @@
+import { failure, suspected } from '../../../../sim/checks/property/claim.ts';
 import type { Fault, Monitor, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
@@ -58,13 +59,9 @@ export class ListedRequests implements Monitor<ProcessTypes> {
   }
 
   private suspectOutage(last: Operation): void {
-    this.report.obligation?.({
-      id: `the outage of ${kindOf(last.request)}`,
-      isMet: false,
-      reason: `whose last request has failed (${formatOperation(last)})`,
-      remedy: 'To have that request repeated until it is served, give the scenario maxRecovery: 1h.',
-      property: ANSWERS_IN_THE_END,
-      suspicion: { kind: 'prolonged', cause: causeAt(last) },
-    });
+    const reason = `whose last request has failed (${formatOperation(last)})`;
+    const remedy = 'To have that request repeated until it is served, give the scenario maxRecovery: 1h.';
+    const outage = failure(`the outage of ${kindOf(last.request)}`, reason, remedy);
+    this.report.claim?.(suspected(outage, ANSWERS_IN_THE_END, { kind: 'prolonged', cause: causeAt(last) }));
   }
 }

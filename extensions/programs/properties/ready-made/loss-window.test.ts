@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { recoveryFindings } from '../recovery/recovery-findings.ts';
 import { ANN } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
 import { confirmedIsKept } from './confirmed-is-kept.ts';
@@ -27,14 +26,12 @@ const syncing =
 /** Acknowledges a write at time 0, and finds it missing after a history. */
 function loseWrite(history: History, options: Partial<ConfirmedIsKeptOptions> = {}) {
   const world = new MockWorld(confirmedIsKept({ write: 'set', read: 'get', ...options }));
-  const observer = recoveryFindings();
-  for (const watch of observer.watches) watch(world.worldView, { wakeAt() {} });
   history(world.exchange(ANN, { call: 'set', with: ['k', 'a'] }));
   const { violation } = world
     .at(90)
     .exchange(ANN, { call: 'get', with: ['k'] }, { result: null })
     .end();
-  const warnings = observer.findings({ properties: [] } as never).findings?.map(({ text }) => text);
+  const warnings = world.claims.map(({ text }) => text);
   return { violation, warnings };
 }
 

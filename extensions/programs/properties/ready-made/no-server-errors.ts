@@ -7,7 +7,7 @@ import type {
   Reporter,
   WorldView,
 } from '../../../../sim/index.ts';
-import { refusalIn } from '../caught-refusals.ts';
+import { Lacks } from '../lacks.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import {
   causeAt,
@@ -93,8 +93,7 @@ export function serverErrorMonitor(
   const faults = new FaultAftermath(view);
   let isReady = false;
   let firstRefusal: Operation | undefined;
-  /** What a program has last lacked in the simulation. */
-  let lack = { event: -1, text: '' };
+  const lacks = new Lacks(view);
   /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
   const servedAt = new Map<string, Micros>();
   const unrecovered = new Map<string, Operation[]>();
@@ -114,11 +113,7 @@ export function serverErrorMonitor(
     }
   };
   return {
-    parts: [faults],
-    onNote(node, note) {
-      const { text } = refusalIn(view, node, note) ?? {};
-      if (text !== undefined) lack = { event: view.events, text };
-    },
+    parts: [faults, lacks],
     onEnd() {
       if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
       for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
@@ -127,9 +122,10 @@ export function serverErrorMonitor(
       const status = serverStatusOf(operation);
       if (status === undefined) return;
       isReady ||= status < 500;
-      if (status >= 500 && lack.event >= operation.requestEvent && !faults.hasBegun) {
+      const lack = lacks.behind(operation);
+      if (status >= 500 && lack !== undefined && !faults.hasBegun) {
         onUnexplained(operation);
-        return report.excuse?.(ID, NOT_SIMULATED, `${lack.text} during ${kindOf(operation.request)}`);
+        return report.excuse?.(ID, NOT_SIMULATED, `${lack} during ${kindOf(operation.request)}`);
       }
       if (faults.hasBegun) return checkAfterFault(operation, status);
       if (status === 503 && !isReady) {

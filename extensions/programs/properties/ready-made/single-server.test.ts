@@ -12,7 +12,7 @@ function comparesReplicas(files: readonly string[], calls: readonly (readonly [n
   });
   const view = { nodeCount: files.length, name: String, state: (node: number) => states[node] };
   const met: boolean[] = [];
-  const report: Partial<Reporter> = { obligation: ({ isMet }) => void met.push(isMet) };
+  const report: Partial<Reporter> = { claim: ({ isMet }) => void met.push(isMet) };
   const monitor = singleServer(view as never, report as Reporter, 'converges', '0');
   for (const node of files.keys()) monitor.onStep?.(node, undefined);
   for (const [from, to] of calls) monitor.onSend?.(from, to, { kind: 'syn', connection: '' });

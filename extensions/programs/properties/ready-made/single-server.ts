@@ -1,3 +1,4 @@
+import { missed } from '../../../../sim/checks/property/claim.ts';
 import type { Monitor, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import { programOf } from '../../runtime/program-states.ts';
@@ -38,13 +39,10 @@ export function singleServer(
       const own = files.get(server);
       const behind = [...reached].flatMap((node) => files.get(node) ?? []).filter((file) => file !== own);
       const hasPeer = [...files.values()].filter((file) => file === own).length > 1;
-      report.obligation?.({
-        id: `the replicas of ${property}`,
-        isMet: hasPeer ? new Set(behind).size < behind.length : behind.length > 1,
-        reason: `because all reads go to ${host}, so that no other replica is compared with it`,
-        remedy: "Write the URLs as paths, such as '/items/{key}', and name the replicas with `at`.",
-        property,
-      });
+      const isMet = hasPeer ? new Set(behind).size < behind.length : behind.length > 1;
+      const reason = `because all reads go to ${host}, so that no other replica is compared with it`;
+      const remedy = "Write the URLs as paths, such as '/items/{key}', and name the replicas with `at`.";
+      report.claim?.({ ...missed(`the replicas of ${property}`, reason, remedy), isMet, property });
     },
   };
 }

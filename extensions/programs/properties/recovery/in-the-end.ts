@@ -36,16 +36,19 @@ export function inTheEnd(
     name: id,
     properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, onlyHidden, whyCannotFail, noteStep, fieldObligations } =
-        conditionMonitor(condition, view, () => {
+      const { evaluate, responseHooks, onlyHidden, whyCannotFail, noteStep, fieldClaims } = conditionMonitor(
+        condition,
+        view,
+        () => {
           const hidden = onlyHidden();
           if (hidden.length === 0) report.exercise(id);
           else report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
           report.couldNotFail?.(id, whyCannotFail());
-        });
+        },
+      );
       const hooks = { ...responseHooks(() => {}), onStep: noteStep };
       const reportFields = (): void => {
-        for (const each of fieldObligations()) report.obligation?.(each);
+        for (const each of fieldClaims()) report.claim?.(each);
       };
       const { plannedEnd, latestEnd } = view;
       if (plannedEnd === undefined || latestEnd === undefined || latestEnd === plannedEnd)

@@ -161,7 +161,7 @@ describe('the wait for a recovery', () => {
     const client = app(`(await import('node:net')).connect(7, 'server');`);
     const faults = [{ at: SECOND, fault: { kind: 'blackhole', node: 'app' } } as const];
     const run = await runOf({ ...ending(''), nodes: { server, app: client } }, { faults });
-    expect(run).toMatchObject({ outcome: 'undecided', warnings: ['undecided', 'silent-connection'] });
+    expect(run).toMatchObject({ outcome: 'undecided', warnings: ['silent-connection'] });
   });
 
   it('shows the timer in which a call polls', async () => {

@@ -1,5 +1,6 @@
+import { missed } from '../../../../sim/checks/property/claim.ts';
 import { count, durationOfMicros } from '../../../../sim/format/text/number-format.ts';
-import { MINUTE, SECOND, defineExcuse } from '../../../../sim/index.ts';
+import { MINUTE, SECOND, SLOW_RECOVERY, defineExcuse } from '../../../../sim/index.ts';
 import type {
   Excuse,
   Micros,
@@ -18,7 +19,6 @@ import { ClockJumps, DeadlineSearch } from './clock-jumps.ts';
 import type { Pending } from './clock-jumps.ts';
 import { AwaitedExpiries, REACTION_TIME, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
 import type { Expiry } from './expiries.ts';
-import { recordSlowRecovery } from './recovery-findings.ts';
 
 /** A system that recovers only after a longer jump of the clocks has an outage that its users would hardly accept. */
 const MAX_PLAUSIBLE_LEASE = 15 * MINUTE;
@@ -199,14 +199,11 @@ export class RecoveryWait {
       const when = this.hasJumped
         ? `after all clocks were moved ahead by ${durationOfMicros(this.jumps.total)}`
         : `${this.waited} into the recovery`;
-      if (this.overdue !== null) recordSlowRecovery(view, id, when, this.overdue);
+      const text = `${id} held only ${when}; before that: ${this.overdue}`;
+      if (this.overdue !== null) report.claim?.({ kind: SLOW_RECOVERY, key: id, text });
+      const remedy = 'If the system may take that long, give the property the option recoversWithin.';
       if (this.hasJumped && this.jumps.total > MAX_PLAUSIBLE_LEASE)
-        report.obligation?.({
-          id: `the recovery for ${id}`,
-          isMet: false,
-          reason: `because it came only ${when}`,
-          remedy: 'If the system may take that long, give the property the option recoversWithin.',
-        });
+        report.claim?.(missed(`the recovery for ${id}`, `because it came only ${when}`, remedy));
     } else if (silence !== null && outstanding.needsExpiry === true) {
       // Silence explains a missing response well, but missing data in a response only in some systems.
       report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);

@@ -7,7 +7,6 @@ import { DECLARED_WAIT } from '../ready-made/answers-monitor.ts';
 import { ANN, BOB, DB } from '../testing/mock-program.ts';
 import type { MockProgram } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
-import { recoveryFindings } from './recovery-findings.ts';
 import { MAY_BE_INTENDED } from './stranded-requests.ts';
 
 const [WORK, POLL, PAGE] = [{ call: 'work' }, { call: 'poll' }, { url: '/' }];
@@ -129,11 +128,9 @@ it.each([
   'warns of a declared %s() that never returns only if it does not wait without faults',
   (call, warnings) => {
     const { world } = worldWith({ mayWait: [call] });
-    const observer = recoveryFindings();
-    for (const watch of observer.watches) watch(world.worldView);
     world.emit('onFault').request(ANN, { call });
     expect(world.end().violation).toBeNull();
-    expect(observer.findings({ properties: [] }).findings).toHaveLength(warnings);
+    expect(world.claims).toHaveLength(warnings);
   },
 );
 

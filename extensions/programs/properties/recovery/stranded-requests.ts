@@ -14,7 +14,6 @@ import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END, responseKind } from '../responses.ts';
 import { WAITS_FOR, placesOfWaiting } from '../waits.ts';
 import { staysIdle } from './idle-programs.ts';
-import { recordFinding } from './recovery-findings.ts';
 
 type View = WorldView<ProcessTypes>;
 
@@ -96,10 +95,9 @@ export class StrandedRequests {
   doubtDeclaration(operation: Operation): void {
     const kind = kindOf(operation.request);
     if (!this.promptKinds.includes(kind)) return;
-    recordFinding(this.view, {
+    this.report.claim?.({
       kind: 'stranded-request',
       key: kind,
-      subjects: [],
       text: `a wake-up may have been lost: ${formatOperation(operation)}, although it never waits in a run without faults`,
       remedy: 'Unless it is meant to wait for other requests, remove it from mayWait.',
     });

@@ -1,3 +1,4 @@
+import { findingsObserver } from '../../../../sim/runs/results/observers.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import { UNENDED_OUTAGE } from '../../../../sim/index.ts';
 import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../../sim/index.ts';
@@ -24,28 +25,20 @@ const MIN_FAILURES = 3;
  */
 export function unendedOutage(): RunObserver<ProcessTypes> {
   let finding: Finding | undefined;
-  return {
-    watches: [
-      (view) => {
-        /** For each kind of request that has been served, the requests since the last served one. */
-        const unserved = new Map<string, Operation[]>();
-        return {
-          ...trackOperations(view, (operation) => {
-            const kind = kindOf(operation.request);
-            unserved.get(kind)?.push(operation);
-            return () => void (isServed(operation.response) === true && unserved.set(kind, []));
-          }),
-          onEnd() {
-            [finding] = [...unserved.values()].flatMap((operations) => outageOf(view, operations) ?? []);
-          },
-        };
-      },
-    ],
-    findings: ({ properties }) =>
-      finding === undefined || properties.some(({ id }) => id === ANSWERS_IN_THE_END)
-        ? {}
-        : { findings: [finding] },
-  };
+  /** For each kind of request that has been served, the requests since the last served one. */
+  const unserved = new Map<string, Operation[]>();
+  return findingsObserver((view) => ({
+    ...trackOperations(view, (operation) => {
+      const kind = kindOf(operation.request);
+      unserved.get(kind)?.push(operation);
+      return () => void (isServed(operation.response) === true && unserved.set(kind, []));
+    }),
+    onEnd() {
+      [finding] = [...unserved.values()].flatMap((operations) => outageOf(view, operations) ?? []);
+    },
+    found: ({ properties }) =>
+      finding === undefined || properties.some(({ id }) => id === ANSWERS_IN_THE_END) ? [] : [finding],
+  }));
 }
 
 function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[]): Finding | null {

@@ -1,5 +1,6 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type {
+  Claim,
   Monitor,
   ProcessTypes,
   PropertyFamily,
@@ -46,6 +47,7 @@ export class MockWorld {
   readonly undecided: string[] = [];
   /** The causes of all excused checks. */
   readonly causes: string[] = [];
+  readonly claims: Claim[] = [];
   readonly neverStarted = new Set<number>();
   /** The times of the requests that the monitor has sent. */
   readonly probes: number[] = [];
@@ -159,6 +161,7 @@ export class MockWorld {
         this.causes.push(cause);
         if (effect === 'undecided') this.undecided.push(seen ?? cause);
       },
+      claim: (claim) => void this.claims.push(claim),
       share: () => {},
       neverStarts: (node) => void this.neverStarted.add(node),
       wakeAt: (at) => void this.queue.push({ at, run: () => this.emit('onWake') }),

@@ -1,9 +1,9 @@
 import { CookieJar } from './cookie-jar.ts';
 import { EarlierResponses, fieldOf } from './earlier-responses.ts';
 import type { HttpRequest, HttpResponse } from './request-types.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
-import { warning } from '../../../../sim/checks/property/obligations.ts';
-import type { ObligationResult } from '../../../../sim/index.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
+import { warning } from '../../../../sim/checks/property/claim.ts';
+import type { Claim } from '../../../../sim/index.ts';
 
 /** The options of `httpClient` that configure its session: cookies, login and headers. */
 export interface SessionOptions {
@@ -101,7 +101,7 @@ export class HttpSession {
     const response = await send(withHeaders(request, headers));
     if (response.status !== 401) return response;
     forget();
-    if (this.withholdsToken && request.expectedStatus !== 401) recordObligation(withheldToken);
+    if (this.withholdsToken && request.expectedStatus !== 401) recordClaim(withheldToken);
     return response;
   }
 
@@ -128,7 +128,7 @@ export function loginStatusIn(error: string): number | undefined {
   return status === undefined ? undefined : Number(status);
 }
 
-function withheldToken(node: string): ObligationResult {
+function withheldToken(node: string): Claim {
   const remedy = "To send both, add a header such as authorization: 'Bearer {token}'.";
   return warning(
     `the client ${node}`,

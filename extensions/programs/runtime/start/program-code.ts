@@ -8,8 +8,8 @@ import { packageRootOf } from '../modules/project-layout.ts';
 import { pathOf } from '../program-options.ts';
 import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
-import { doubt } from '../../../../sim/checks/property/obligations.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { gap } from '../../../../sim/checks/property/claim.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
 import { withSkippedSteps } from './skipped-steps.ts';
 import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 import { smallFile } from '../../../../platform/secrets/env-files.ts';
@@ -122,8 +122,8 @@ function withoutRelease(code: Code): Code {
   return {
     ...code,
     start() {
-      recordObligation((node) =>
-        doubt(`the upgrade of ${node}`, 'because the earlier release lacks its program', remedy),
+      recordClaim((node) =>
+        gap(`the upgrade of ${node}`, 'because the earlier release lacks its program', remedy),
       );
       return code.start();
     },

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { obligationOf } from './skipped-steps.ts';
+import { claimOfStart } from './skipped-steps.ts';
 
 /** Returns the id of what is reported about a project. Each file is a minute newer than the one before it. */
 function reportedFor(
@@ -18,7 +18,7 @@ function reportedFor(
     writeFileSync(file, '{}');
     utimesSync(file, 0, 1e9 + 60 * index);
   }
-  return obligationOf(join(root, entry), skipped)?.('api').id;
+  return claimOfStart(join(root, entry), skipped)?.('api').text.match(/.*? of api/)?.[0];
 }
 
 it.each([

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import type { ObligationResult } from '../../../../sim/index.ts';
-import { doubt, warning } from '../../../../sim/checks/property/obligations.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import type { Claim } from '../../../../sim/index.ts';
+import { gap, warning } from '../../../../sim/checks/property/claim.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
 import type { Code } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
 
@@ -24,22 +24,19 @@ const TOLERANCE_MS = 2000;
  * taken effect only if the built files are at least as new as their sources.
  */
 export function withSkippedSteps(code: Code, entry: string, skipped: readonly string[] = []): Code {
-  const obligation = obligationOf(entry, skipped);
-  if (obligation === null) return code;
+  const claim = claimOfStart(entry, skipped);
+  if (claim === null) return code;
   return {
     ...code,
     start() {
-      recordObligation(obligation);
+      recordClaim(claim);
       return code.start();
     },
   };
 }
 
 /** Returns the function that describes, for a node's name, what is wrong with its start. Returns null if nothing is. */
-export function obligationOf(
-  entry: string,
-  skipped: readonly string[],
-): ((node: string) => ObligationResult) | null {
+export function claimOfStart(entry: string, skipped: readonly string[]): ((node: string) => Claim) | null {
   const root = packageRootOf(dirname(entry));
   const built = relative(root, entry).replaceAll(sep, '/');
   const [folder = '', ...rest] = built.split('/');
@@ -52,12 +49,12 @@ export function obligationOf(
   if (source !== null && source.time > (newestSourceIn(join(root, folder))?.time ?? 0) + TOLERANCE_MS) {
     const cause = `${built} is older than ${relative(root, source.file).replaceAll(sep, '/')}`;
     const remedy = `Lockstep runs no build step: ${skipped.length === 0 ? 'build the project' : `run ${steps}`} first.`;
-    return (node) => doubt(`the build of ${node}`, `because ${cause}`, remedy);
+    return (node) => gap(`the build of ${node}`, `because ${cause}`, remedy);
   }
   if (build !== undefined && source === null && folder !== 'src') {
     const cause = `because it skips '${build}', and ${built} cannot be compared with sources in src/`;
     const remedy = 'Build the project first, and give program() only the last command.';
-    return (node) => doubt(`the build of ${node}`, cause, remedy);
+    return (node) => gap(`the build of ${node}`, cause, remedy);
   }
   const others = skipped.filter(
     (step) => source === null || !(BUILD_STEP.test(step) || CLEAN_STEP.test(step)),

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { doubt } from '../../../../sim/checks/property/obligations.ts';
-import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { gap } from '../../../../sim/checks/property/claim.ts';
+import { recordClaim } from '../../properties/audit/node-claims.ts';
 import { isRunning } from '../../runtime/current.ts';
 import { Router } from '../routes.ts';
 import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
@@ -152,8 +152,8 @@ export function besideOpenApi<State>(routes: Routes<State>): Routes<State> {
 
 /** The real API may be more lenient than its file, so the mock still serves such a request. */
 function doubtRequest(operation: string, mismatch: string): void {
-  recordObligation((node) =>
-    doubt(
+  recordClaim((node) =>
+    gap(
       `the operation ${operation} of ${node}`,
       `because a request contradicts the OpenAPI file: ${mismatch}`,
       'Correct the request or the file, or handle the operation in the option routes.',

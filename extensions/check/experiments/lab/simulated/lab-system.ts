@@ -1,3 +1,4 @@
+import { programGaps } from './program-gaps.ts';
 import { START_OF_RUN } from '../../../../../sim/format/text/run-times.ts';
 import { ImpureProcessError, MINUTE, isSettling } from '../../../../../sim/index.ts';
 import type {
@@ -121,7 +122,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
       properties,
       monitor(view, report) {
         // The search for a witness adds further monitors to the same world.
-        const parts = lab.view === null ? [lab.declared.monitor(view), lab.doubts.monitor(view)] : [];
+        const parts = lab.view === null ? [lab.declared.monitor(view), programGaps(view, lab.noted)] : [];
         lab.view = view;
         lab.report = report;
         return { parts, onNote: (node, note) => lab.onNote(node, note) };

@@ -4,18 +4,19 @@ import type { StepRequest } from '../../flow/step.ts';
 import { MAX_DELAYED_WORK } from '../../probes/survey.ts';
 import type { Operation } from '../../../../programs/calls/protocols/protocol.ts';
 import type { Actor } from '../actor.ts';
-import type { Gap } from '../gap.ts';
+import type { Claim } from '../../../../../sim/checks/property/claim.ts';
+import { leftOut } from '../gap.ts';
 
 /** Finds the requests that write after their experiment has compared the data, for example from a long timer. */
 export class LateWrites {
   private readonly requests = new WeakMap<Actor, StepRequest>();
   /** A gap for each late write, by the shape of its operation. */
-  private readonly found = new Map<string, Gap>();
+  private readonly found = new Map<string, Claim>();
   /** The shapes that also occur without a request. A polling loop inherits the cause of the request that wakes it. */
   private readonly periodic = new Set<string>();
 
   /** One gap for each late write so far. */
-  get gaps(): readonly Gap[] {
+  get gaps(): readonly Claim[] {
     return [...this.found].flatMap(([shape, gap]) => (this.periodic.has(shape) ? [] : gap));
   }
 
@@ -32,9 +33,7 @@ export class LateWrites {
     if (request === undefined || !isLate || actor.fault !== null || !isSuccess(actor.status ?? 0)) return;
     const line = `${request.method} ${request.path.replace(/\?.*/s, '')}`;
     const tables = writes.join(', ');
-    this.found.getOrInsert(shape, {
-      name: `late writes to ${tables}`,
-      text: `${line} writes ${tables} after its response, later than Lockstep waits`,
-    });
+    const text = `${line} writes ${tables} after its response, later than Lockstep waits`;
+    this.found.getOrInsert(shape, leftOut(text, `late writes to ${tables}`));
   }
 }

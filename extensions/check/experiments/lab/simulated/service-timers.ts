@@ -5,7 +5,8 @@ import { originOf } from '../../../../programs/runtime/origins.ts';
 import { installStackTraces } from '../../../../programs/runtime/patches/stack-traces.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import type { Actor } from '../actor.ts';
-import type { Gap } from '../gap.ts';
+import type { Claim } from '../../../../../sim/checks/property/claim.ts';
+import { leftOut } from '../gap.ts';
 import type { PendingTimer } from '../lab.ts';
 import type { Causes } from './causes.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -31,7 +32,7 @@ interface ServiceTimer {
 /** The pending timers of the user's programs, which decide how long a failure can still come. */
 export class ServiceTimers {
   /** The timers that requests have set, and that are too long to wait for, by their file. */
-  readonly gaps = new Map<string, Gap>();
+  readonly gaps = new Map<string, Claim>();
   private readonly services: Services;
   private readonly causes: Causes;
   private readonly scheduler: () => Scheduler;
@@ -84,7 +85,7 @@ export class ServiceTimers {
       if (!timeout.hasRef()) continue;
       const name = `timers in ${place.replace(/:\d+:\d+$/, '')}`;
       const text = `a request sets a timer at ${place} for more than ten minutes, which Lockstep does not wait for`;
-      this.gaps.set(name, { name, text });
+      this.gaps.set(name, leftOut(text, name));
     }
     return all.filter(({ left }) => left <= MAX_WAIT);
   }

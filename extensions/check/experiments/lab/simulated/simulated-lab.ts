@@ -11,14 +11,14 @@ import { Stores, storeOf } from '../../state/stores.ts';
 import type { StoreAccess, TableChange } from '../../state/stores.ts';
 import type { Actor } from '../actor.ts';
 import type { DeclaredViolation } from '../declared-violation.ts';
-import type { Gap } from '../gap.ts';
+import type { Claim } from '../../../../../sim/checks/property/claim.ts';
 import { LabError } from '../lab-error.ts';
 import type { Crash, Lab, PendingTimer, Timeouts, WholeResponse } from '../lab.ts';
 import type { SeenFailure } from '../seen-failure.ts';
 import { Traffic } from '../traffic.ts';
 import type { DeclaredProperties } from './declared-properties.ts';
 import { sendRequest } from './http-client.ts';
-import { RunDoubts } from './run-doubts.ts';
+import { recordedClaims } from '../../../../programs/properties/audit/node-claims.ts';
 import { Scheduler } from './scheduler.ts';
 import { ServiceTimers } from './service-timers.ts';
 import { Services } from './services.ts';
@@ -53,7 +53,8 @@ export class SimulatedLab implements Lab {
   };
   readonly separatesRuns = 'always';
   readonly declared: DeclaredProperties;
-  readonly doubts = new RunDoubts();
+  /** `programGaps` fills it. */
+  readonly noted = new Map<unknown, Claim>();
   readonly services = new Services();
   readonly sessions = new SimulatedSessions(this.services, () => this.scheduler);
   readonly traffic = new Traffic({
@@ -96,14 +97,10 @@ export class SimulatedLab implements Lab {
     return this.declared.violations;
   }
 
-  /** One sentence for each thing so far that leaves a check incomplete, and belongs to no probe. */
-  get omissions(): readonly string[] {
-    return this.doubts.sentences(this.scheduler.program);
-  }
-
-  /** Like {@link omissions}, for what the accept file can allow. */
-  get gaps(): readonly Gap[] {
-    return [...this.tap.lateWrites.gaps, ...this.timers.gaps.values()];
+  /** What leaves a check incomplete so far, and belongs to no probe. */
+  get gaps(): readonly Claim[] {
+    const recorded = recordedClaims(this.scheduler.program).filter(({ severity }) => severity === 'gap');
+    return [...recorded, ...this.noted.values(), ...this.tap.lateWrites.gaps, ...this.timers.gaps.values()];
   }
 
   get now(): Micros {

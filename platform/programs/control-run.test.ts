@@ -1,41 +1,36 @@
 import { expect, it } from 'vitest';
-import type { ObligationResult } from '../../sim/index.ts';
+import { failure, met, seen as seenAt, suspected } from '../../sim/checks/property/claim.ts';
+import type { Claim } from '../../sim/checks/property/claim.ts';
 import { withTestedSuspicions } from './control-run.ts';
 
-const REFUSAL: ObligationResult = {
-  id: 'the 401',
-  isMet: false,
-  reason: 'which lasted',
-  suspicion: { kind: 'without-faults', contrary: 'the success', since: 50 },
-};
-const OUTAGE: ObligationResult = {
-  id: 'the outage',
-  isMet: false,
-  reason: 'which lasted',
-  property: 'answers',
-  suspicion: { kind: 'prolonged', cause: 'The request is a.' },
-};
+const REFUSAL = suspected(failure('the 401', 'which lasted'), 'answers', {
+  kind: 'without-faults',
+  contrary: 'the success',
+  since: 50,
+});
+const OUTAGE = suspected(failure('the outage', 'which lasted'), 'answers', {
+  kind: 'prolonged',
+  cause: 'The request is a.',
+});
 
-async function statusAfter(obligation: ObligationResult, control: object | undefined): Promise<string> {
-  const { obligations } = await withTestedSuspicions(
-    { obligations: [obligation] },
+async function statusAfter(claim: Claim, control: object | undefined): Promise<string> {
+  const { claims } = await withTestedSuspicions(
+    { claims: [claim] },
     () => control && Promise.resolve(control),
   );
-  const [open] = obligations.filter(({ isMet }) => !isMet);
-  return open === undefined ? 'refuted' : open.isFailure === true ? 'confirmed' : 'open';
+  const [open] = claims.filter(({ isMet }) => !isMet);
+  return open === undefined ? 'refuted' : open.severity === 'failure' ? 'confirmed' : 'open';
 }
 
-const seen = (times: Record<string, number>) => ({ lastSeen: new Map(Object.entries(times)) });
+const seen = (times: Record<string, number>, ...more: Claim[]) => ({
+  claims: [...Object.entries(times).map(([subject, at]) => seenAt(subject, at)), ...more],
+});
 
 it.each([
   ['still succeeds when the refusals began', seen({ 'the success': 50 }), 'confirmed'],
   ['ends before they began, as if before a token expires', seen({ 'the success': 49 }), 'open'],
   ['has that refusal now and then', seen({ 'the success': 60, 'the 401': 10 }), 'open'],
-  [
-    'ends in that refusal too',
-    { ...seen({ 'the 401': 60 }), obligations: [{ id: 'the 401', isMet: true }] },
-    'refuted',
-  ],
+  ['ends in that refusal too', seen({ 'the 401': 60 }, met('the 401')), 'refuted'],
   ['cannot be made', undefined, 'open'],
 ])('judges a lasting refusal whose run without faults %s', async (_name, control, expected) => {
   expect(await statusAfter(REFUSAL, control)).toBe(expected);

@@ -1,0 +1,158 @@
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { normalizeMessage } from './signature.ts';
+
+/** An observation about a run that does not affect its verdict. */
+export interface Finding {
+  /** Category, the same in every run, such as `slow-disk`. */
+  readonly kind: string;
+  /** Tells findings of one kind apart, so that a campaign lists each. Default: it lists one of each kind. */
+  readonly key?: string;
+  /** Names of the nodes involved. */
+  readonly subjects: readonly string[];
+  /** The observation, in one sentence. */
+  readonly text: string;
+  /** The cause, shown on its own line. */
+  readonly reason?: string;
+  /** A hint for the fix. */
+  readonly remedy?: string;
+  /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
+  readonly times?: number;
+  /** The true time of the occurrence that the text describes, or of the first one. The HTML report links to it. */
+  readonly atMicros?: number;
+  /** Set if it reports a failed assertion of a program. Summaries list it before other exits. */
+  readonly isAssertion?: true;
+}
+
+/** What speaks against a result, or the evidence that refutes it. A verdict depends on nothing else. */
+export interface Claim extends Omit<Finding, 'subjects'> {
+  /** The `failure` of the entry of `accept` that sets it aside. Users store it. Absent if no entry can. */
+  readonly id?: string;
+  /** It makes a result `VIOLATED`, `VACUOUS` or `INCOMPLETE`. Absent for a warning, which changes no verdict. */
+  readonly severity?: 'failure' | 'untested' | 'gap';
+  /**
+   * Absent if one run shows it. With `seeds`, other seeds may meet it, so it does not count against a shard. With
+   * `campaign`, a run can miss it by chance, so it counts only against several runs without a violation.
+   */
+  readonly scope?: 'seeds' | 'campaign';
+  /** Set if a run has refuted it. That refutes all claims of the same kind and key. */
+  readonly isMet?: boolean;
+  /** In a campaign: the number of runs that have it, and the seed that shows it. */
+  readonly runs?: number;
+  readonly firstSeed?: number | string;
+  /** The id of a property that it leaves undecided. */
+  readonly property?: string;
+  /** Set if it becomes a failure when a variant of its run confirms it. */
+  readonly suspicion?: Suspicion;
+}
+
+/** Something that looks like a failure, but that a correct system can do too. The `kind` names the run that tells. */
+export type Suspicion =
+  /** It is confirmed if that run has never {@link seen} the claim's subject, and `contrary` at `since` or later. */
+  | { readonly kind: 'without-faults'; readonly contrary: string; readonly since: Micros }
+  /** It is confirmed if the run violates the claim's property with this cause when it may wait for a recovery. */
+  | { readonly kind: 'prolonged'; readonly cause: string };
+
+/** The kind of the claims of this file. Their key is their subject, which must be the same in every run. */
+export const UNMET = 'unmet-obligation';
+
+/** The starts of the ids of a gap, and of something that a run was seen to do wrong. */
+export const UNCHECKED = 'unchecked ';
+const OBSERVED = 'observed ';
+
+/** Matches the line and column after the name of a source file, which change with each edit. */
+const POSITION = /(?<=\.(?:[cm]?[jt]sx?|go)):\d+(?::\d+)?/g;
+
+/** Returns the id of a gap. A subject that can have several causes needs its `reason`, whose numbers are masked. */
+export function gapId(subject: string, reason?: string): string {
+  const cause = reason === undefined ? '' : `, ${normalizeMessage(reason)}`;
+  return `${UNCHECKED}${subject.replace(POSITION, '')}${cause}`;
+}
+
+/** Whether an entry of `accept` has the id of a claim, and not the signature of a violation. */
+export function isClaimId(failure: string): boolean {
+  return failure.startsWith(UNCHECKED) || failure.startsWith(OBSERVED);
+}
+
+/** Creates a claim. The reference lists each call of these functions, and a test requires a program for each. */
+type Reason = (subject: string, reason: string, remedy?: string) => Claim;
+
+const sentence = (key: string, text: string, remedy?: string): Claim => ({
+  kind: UNMET,
+  key,
+  text,
+  ...(remedy !== undefined && { remedy }),
+});
+
+/** Something that is probably a mistake, unless some run meets it. The reason is the predicate of its sentence. */
+export const warning: Reason = (subject, reason, remedy) => sentence(subject, `${subject} ${reason}`, remedy);
+
+/** A gap that no other run can close. */
+export const gap: Reason = (subject, reason, remedy) => {
+  const id = gapId(subject, reason);
+  return { ...sentence(id, `${subject}, ${reason}`, remedy), id, severity: 'gap' };
+};
+
+/** A gap unless some run meets it. */
+export const missed: Reason = (subject, reason, remedy) => ({
+  ...sentence(subject, `${subject}, ${reason}`, remedy),
+  id: gapId(subject),
+  severity: 'gap',
+  scope: 'seeds',
+});
+
+/** Like {@link missed}, for what a single run can miss by chance. */
+export const missedByChance: Reason = (...texts) => ({ ...missed(...texts), scope: 'campaign' });
+
+/** Something without which nothing is tested, unless some run meets it. No entry accepts it. */
+export const untested: Reason = (subject, reason, remedy) => ({
+  ...sentence(subject, `${subject}, ${reason}`, remedy),
+  severity: 'untested',
+  scope: 'seeds',
+});
+
+/** Something that a run was seen to do wrong, and that violates no property. */
+export const failure: Reason = (subject, reason, remedy) => ({
+  ...sentence(subject, `${subject}, ${reason}`, remedy),
+  id: `${OBSERVED}${subject.replace(POSITION, '')}`,
+  severity: 'failure',
+});
+
+/** Makes a failure a gap until a control run confirms it. It keeps its id. */
+export function suspected(claim: Claim, property: string, suspicion: Suspicion): Claim {
+  return { ...claim, severity: 'gap', scope: 'seeds', property, suspicion };
+}
+
+/** Refutes the claims about a subject. */
+export function met(subject: string): Claim {
+  return { ...sentence(subject, ''), isMet: true };
+}
+
+/** The kind of what {@link seen} records. */
+export const SEEN = 'seen';
+
+/** Records when a run has last seen something that can confirm or refute the suspicion of another. */
+export function seen(subject: string, atMicros: Micros): Claim {
+  return { kind: SEEN, key: subject, text: '', isMet: true, atMicros };
+}
+
+/** A run that has only a warning has come closer to meeting a claim than one with a gap. */
+const PRECEDENCE = ['gap', 'untested', undefined, 'failure'];
+
+/** Combines the claims of each kind and key into the first that has precedence, or the one with the most occurrences. */
+export function mergeClaims(claims: readonly Claim[]): Claim[] {
+  const merged = new Map<string, Claim>();
+  for (const next of claims) {
+    const key = `${next.kind} ${next.key ?? ''}`;
+    const first = merged.get(key);
+    merged.set(key, first === undefined ? next : combined(first, next));
+  }
+  return [...merged.values()];
+}
+
+function combined(first: Claim, next: Claim): Claim {
+  if (first.isMet === true || next.isMet === true) return first.isMet === true ? first : next;
+  if (first.severity !== next.severity)
+    return PRECEDENCE.indexOf(next.severity) > PRECEDENCE.indexOf(first.severity) ? next : first;
+  const shown = (next.times ?? 0) > (first.times ?? 0) ? next : first;
+  return next.runs === undefined ? shown : { ...shown, runs: (first.runs ?? 0) + next.runs };
+}
