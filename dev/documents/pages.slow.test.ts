@@ -7,7 +7,7 @@ import { readArguments } from '../../cli/testing/read-arguments.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
 import { projectFiles } from './testing/project-files.ts';
-import { ROOT, anchorsOf, block, manual, readme, timeless, transcript } from './testing/readme.ts';
+import { ROOT, anchorsOf, block, example, manual, readme, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/)]);
@@ -90,8 +90,10 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
     } else {
       const source = [page, ...PAGES.values()].find((each) => hasFile(each, name, argv.includes('--system')));
       if (source === undefined) throw new Error(`no page has ${name}`);
-      // Write all files of that page, because the file may import them.
+      // Write all files of that page, and the examples that it names, because the file may import them.
       for (const [, file = ''] of source.matchAll(/<!-- file: (\S+) -->/g)) write(file, block(file, source));
+      for (const [, file = ''] of source.matchAll(/^system: \.\/(\S+)$/gm))
+        if (existsSync(join(ROOT, 'examples', file))) write(file, example(file));
     }
   }
   const [command, file = ''] = argv;

@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { LAUNCHER } from '../../cli/process-host.ts';
 import { readme } from './testing/readme.ts';
+import { excerpts, expectTranscripts } from './testing/transcripts.ts';
 
 const [, commands = ''] = /<!-- commands: failure -->\n\n```sh\n([^]*?)\n```/.exec(readme) ?? [];
 
-it("the README's failure shrinks, replays and is fixed as described", () => {
+it("the README's failure shrinks, replays and is fixed as described", async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'lockstep-readme-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   const sim = (command: string) =>
@@ -29,5 +30,8 @@ it("the README's failure shrinks, replays and is fixed as described", () => {
     found: 1,
     replayed: 1,
     fixed: 0,
+  });
+  await expectTranscripts('README.md', {
+    'the stale status': excerpts(found.stdout, /^VIOLATED[^]*?actual .*/m, /^Shrunk to .*/m),
   });
 });
