@@ -164,7 +164,10 @@ describe('the README and the manual', () => {
     const code = await sandbox.run(createBackend(sandbox.host()), ...shortened(argv));
     // A short run can be vacuous. Some pages also deliberately show a non-linearizable history or a server
     // with a bug.
-    const isExample = ['check-history', 'explore'].includes(argv[0] ?? '') || argv.includes('./system.ts');
+    const isExample =
+      ['check-history', 'explore'].includes(argv[0] ?? '') ||
+      argv.includes('./system.ts') ||
+      page.includes(`${command}   # exit code 1`);
     expect(isExample ? [0, 1, 4] : [0, 4], sandbox.stderr).toContain(code);
     sandbox.remove();
   });
