@@ -1,5 +1,4 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { assert } from '../../raft/index.ts';
 import { limitOf } from '../limits.ts';
 import type {
   Contact,
@@ -185,7 +184,7 @@ function onHints(
   for (let i = 0; i < hints.length; i += 1) {
     // The start rotates, so that each hint gets its turn when there are more than the table holds.
     const hint = hints[(state.rounds * limitOf('hints', context) + i) % hints.length];
-    assert(hint !== undefined, 'a list of hints has no holes');
+    if (hint === undefined) continue;
     const error = hintError(hint, context);
     if (error === null) {
       const before = next;

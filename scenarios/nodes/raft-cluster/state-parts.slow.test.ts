@@ -112,15 +112,15 @@ it.each([
   ['raft reported', 'raft.', 'durable.removed configuration leader'],
   ['status reported', 'status.', 'view leaderReport'],
   ['raft', 'raft.role.', 'proposals reads transfer leaseForfeited'],
-  ['raft decisions', 'raft.', 'commit'],
-  ['raft decisions contact progress', 'raft.role.', 'kind'],
+  ['raft', 'raft.', 'commit'],
+  ['raft contact progress', 'raft.role.', 'kind'],
   ['contact', 'raft.role.', 'quorumSentAt'],
   ['progress', 'raft.role.', 'round progress.length progress.1.heardAt'],
   ['progress', 'raft.role.progress.2.', 'match next inflight mode incarnation membershipChange'],
   ['status', 'status.', 'syncedAt peers.0.heardAt'],
   ['status peers reported', 'status.peers.', 'length 1.online 2.online 2.advertised'],
   ['membership', 'membership.', 'gossip.sequence'],
-  ['membership decisions', 'membership.', 'bootstrap'],
+  ['membership', 'membership.', 'bootstrap'],
   ['membership rumours', 'membership.', 'gossip.entries'],
   ['cluster reported', '', 'cluster'],
   ['view reported', 'view.', 'index'],
@@ -135,9 +135,9 @@ it('reports the contact of a leader without a view, because it may have gained i
   );
 });
 
-it("reports a peer's removal as progress, and a follower's commit as no decision", () => {
+it("reports a peer's removal as progress, and a follower's commit as a change of Raft", () => {
   const follower = patched(LEADER, { 'raft.role.kind': 'follower' });
   expect(partsAfter('raft.role.progress.0', undefined)).toBe('progress');
   expect(partsAfter('raft.commit', 1, follower)).toBe('raft');
-  expect(partsAfter('raft.role.kind', 'leader', follower)).toBe('raft decisions contact progress');
+  expect(partsAfter('raft.role.kind', 'leader', follower)).toBe('raft contact progress');
 });

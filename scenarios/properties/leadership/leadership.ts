@@ -99,6 +99,11 @@ class LeadershipMonitor extends Checker {
       this.liveness.onConditions();
     }
     if (was !== undefined) this.onChange(node, was, now, input);
+    else if (now.role.kind === 'leader') {
+      // Only a bug starts a member as a leader.
+      this.leaders.onRoleChange(node, now);
+      this.checkQuorum.onElection(node);
+    }
     this.liveness.check();
   }
 

@@ -146,8 +146,9 @@ class StateEvents extends Checker {
     const deed = 'reports a leader state that has not changed, or that contradicts the leader that it names';
     this.checkChange(node, !isRepeated && hasLeader === named >= 0, deed, eventType);
     reported.leader = named;
-    if (named !== raft.leader)
-      this.fail('leader-events', node, this.formatLeader(raft.leader), this.formatLeader(named));
+    const expected = this.formatLeader(raft.leader);
+    if (named !== raft.leader) this.fail('leader-events', node, expected, this.formatLeader(named));
+    else if (hasLeader !== named >= 0) this.fail('leader-events', node, expected, eventType);
   }
 
   private checkChange(node: number, isChange: boolean, deed: string, seen: string): void {

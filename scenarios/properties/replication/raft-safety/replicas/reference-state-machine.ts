@@ -40,7 +40,12 @@ export class ReferenceStateMachine {
 
   /** Initializes the state from the snapshot on the prepared disks. */
   begin({ index, machine, sessions }: ClusterSnapshot): void {
-    this.add(index, { machine, sessions, result: undefined, suppressed: 0 });
+    // These are copies, or a change that the core makes in place would change the reference too.
+    const copy = <T>(list: readonly T[]): readonly T[] =>
+      list.map((each) => (isObject(each) ? { ...each } : each));
+    const { store, status, bound } = machine;
+    const own = { ...machine, store: copy(store), status: copy(status), bound: copy(bound) };
+    this.add(index, { machine: own, sessions: copy(sessions), result: undefined, suppressed: 0 });
   }
 
   /** Applies the next committed entry. */
@@ -137,9 +142,6 @@ export function sameMachine(expected: StateMachine, seen: StateMachine): boolean
   );
 }
 
-/** By value of the core: the reference's value that it equals. Both are immutable, and most outlast many entries. */
-const agreed = new WeakMap<object, object>();
-
 /**
  * Returns whether a value of the core equals that of the reference, apart from fields that the reference lacks. Null,
  * undefined and the end of a list all stand for a value that was never written.
@@ -147,12 +149,9 @@ const agreed = new WeakMap<object, object>();
 export function agrees(expected: unknown, seen: unknown): boolean {
   if (expected === seen) return true;
   if (!isObject(expected) || !isObject(seen)) return (expected ?? null) === (seen ?? null);
-  if (agreed.get(seen) === expected) return true;
-  if (Array.isArray(expected)) {
-    const length = Math.max(expected.length, Number(seen['length']));
-    for (let i = 0; i < length; i += 1) if (!agrees(expected[i], seen[i])) return false;
-  } else if (!Object.keys(expected).every((key) => agrees(expected[key], seen[key]))) return false;
-  agreed.set(seen, expected);
+  if (!Array.isArray(expected)) return Object.keys(expected).every((key) => agrees(expected[key], seen[key]));
+  const length = Math.max(expected.length, Number(seen['length']));
+  for (let i = 0; i < length; i += 1) if (!agrees(expected[i], seen[i])) return false;
   return true;
 }
 
