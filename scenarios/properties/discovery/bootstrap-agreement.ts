@@ -22,9 +22,9 @@ const BOOTSTRAP_AGREEMENT = declared({ tier: 'lemma', subject: 'discovery' }, [
 ]);
 
 /**
- * Checks founding-agrees: every change of a disk's bootstrap state, and every promise or acceptance that is sent, keeps the
- * rules of Paxos with a quorum of `bootstrapExpect`, however many nodes gossip knows. A cluster that an operator has requested,
- * or that predates the run, needs no quorum.
+ * Checks founding-agrees: every change of a disk's bootstrap state, and every promise or acceptance that is sent, keeps
+ * the rules of Paxos with a quorum of `bootstrapExpect`, however many nodes gossip knows. No fault exempts it, but a
+ * cluster that an operator has requested, or that predates the run, needs no quorum.
  */
 class BootstrapAgreement extends Checker {
   readonly sendsOf = ['founding-promise', 'founding-accepted'];

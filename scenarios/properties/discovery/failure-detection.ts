@@ -42,8 +42,9 @@ export function failureDetectedWithin(nodes: number, settings: GossipSettings): 
 type Beliefs = Map<number, { refutation: number; readonly since: Micros }>;
 
 /**
- * Checks gossip-buries: every controller stops listing a stopped node as alive or suspect within {@link failureDetectedWithin}.
- * The bound restarts if a newer update from before the stop arrives through others, or the observer does not run all the time.
+ * Checks gossip-buries: every controller stops listing a stopped node as alive or suspect within {@link
+ * failureDetectedWithin}. The bound restarts if the observer learns of the node again or gets a newer update about it,
+ * or if the observer stops, pauses, or has a slow disk or a faulty clock. No fault of a link exempts it.
  */
 class FailureDetection extends Checker {
   private readonly nodes = memberNodes(this.view);

@@ -13,7 +13,7 @@ import { updateAbout } from './gossip-rules.ts';
 const GOSSIP_SPREADS = declared({ tier: 'guarantee', subject: 'discovery' }, [
   eventually(
     'gossip-spreads',
-    'Once all running controllers can exchange messages with each other, and nothing changes, each member of the cluster knows within the bound the address of every other running controller, and that it is alive, unless its table has no room for that node.',
+    'Once all running controllers can exchange messages with each other, and nothing changes, each member of the cluster knows within the bound the address of every other running member, and does not consider it dead, unless its table has no room for that node.',
     ['S0.2'],
   ),
 ]);
@@ -28,9 +28,14 @@ const PROBES_PER_NODE = 10;
 const EXTRA_PROBES = 30;
 
 /**
- * Checks gossip-spreads, once in each period in which all running controllers are connected, and no link, clock or cluster of
- * a node changes. A run is exempt if responses to probes cannot arrive in time, as on saturated links, because nodes are then
- * suspected again and again.
+ * Checks gossip-spreads: once nothing has changed for the bound, each running member knows the address and the cluster
+ * of every other running member of its own cluster, and does not consider it dead. It may lack one if its table is
+ * full.
+ *
+ * The bound restarts when a link, a clock, a node or a node's cluster changes. Nothing is due while a fault affects a
+ * running controller or a link between two, other than loss of up to 5 %. A run is exempt if its profile has any
+ * bandwidth limit, or a round trip can exceed the probe timeout, because late responses cause suspicions again and
+ * again.
  */
 class GossipSpreads extends Checker {
   readonly stepsOf = ['cluster'];

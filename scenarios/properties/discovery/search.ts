@@ -34,9 +34,12 @@ interface Search {
 }
 
 /**
- * Checks searches-in-order: each round of a search queries every seed and every service, except that the first round of a node
- * with seeds queries no service. A blank node repeats its search at the intervals in its settings. A member is exempt from
- * those, because it stops and resumes its search as leaders come and go.
+ * Checks searches-in-order: each round of a search queries every seed and every service, except that the first round of
+ * a node with seeds queries no service. A round is exempt unless the node's start or its timer has begun it.
+ *
+ * A blank node also repeats its search at the intervals in its settings, by its own clock. Pauses and saves postpone
+ * that, and a fault of the node waives the minimum. A member is exempt, because it stops and resumes its search as
+ * leaders come and go.
  */
 class SearchOrder extends Checker {
   readonly stepsOf = ['discovery'];

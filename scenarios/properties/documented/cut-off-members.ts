@@ -4,9 +4,10 @@ import type { Observation, Verdict } from './observation.ts';
 import { rowOf } from './list-rows.ts';
 
 /**
- * Specifies rule 4 of warns-when-leaderless: a member cannot avoid the warning by naming a leader from which it is cut
- * off. `limit` is the time to notice the loss of a leader, plus the warning's threshold. Once the member reports no
- * leader, rule 1 applies.
+ * Specifies rule 4 of warns-when-leaderless: a member that is cut off from every leader, or a leader that is cut off
+ * from its majority, stops naming a leader within `limit` plus 1 s. `limit` is the time to notice the loss, plus the
+ * warning's threshold. The time restarts while the member is paused or has a slow disk or a faulty clock, and a save
+ * postpones the check.
  */
 export function warnsWhenCutOff(world: Observation, verdict: Verdict, limit: Micros): void {
   /** By node: the true time since which it has reported a leader. */

@@ -1,7 +1,11 @@
 import { isListedAs, rowOf } from './list-rows.ts';
 import type { Observation, Verdict } from './observation.ts';
 
-/** Specifies rule 4 of converges-in-3s: a controller cannot avoid the other rules by leaving out a row. */
+/**
+ * Specifies rule 4 of converges-in-3s: a member lists every member that it has last logged in `members.changed`, and a
+ * leader with a lease lists itself as the incarnation on its disk. No fault exempts it, but the check waits for a pause
+ * or a save.
+ */
 export function listsAllMembers(world: Observation, verdict: Verdict): void {
   const loggedMembers = new Map<number, readonly { readonly id: number }[]>();
 

@@ -25,11 +25,18 @@ interface HeldReservation {
 }
 
 /**
- * Checks join-settles: a join that has begun is completed or undone. A reservation ends when it expires or is released, a new
- * member is bound and recorded or removed again, and a removed learner becomes blank.
+ * Checks join-settles: a join that has begun is completed or undone.
  *
- * The expiry is always due. The other deadlines need settings that allow liveness, and count only while the nodes that their
- * generators name are connected.
+ * - A reservation ends when it expires. Only the node's own downtime, pauses and saves postpone that.
+ * - A released reservation ends within `releaseBound`, unless a fault or any loss affects the leader, the node or their
+ *   links.
+ * - A new member is bound and recorded, or removed, within `bindBound`. That needs one leader with a connected majority
+ *   and no backlog, and the record also needs its connection to the node.
+ * - A removed member that has never voted becomes blank within `leaveBound`, if it is connected to all members under
+ *   one leader with a connected majority.
+ *
+ * Only the first rule applies to every run. For the others, a run is exempt if its timeouts are too short for its
+ * network and disks, or its profile has over 5 % loss, a bandwidth limit or saves over 100 ms.
  */
 export class JoinCompletion extends Checker {
   readonly stepsOf = ['raft'];
@@ -109,7 +116,6 @@ export class JoinCompletion extends Checker {
     this.blame('join-settles', node, deed, { others: [leader], expected: 'released', seen, since });
   }
 
-  /** An added member's join must be recorded as complete, or undone, once a leader has had a quorum and no backlog for all of `bindBound`. */
   private *expectBinding(cluster: number, { id: node, incarnation }: Member): Wait {
     const { view } = this;
     for (let since = view.now; ;) {
@@ -138,7 +144,6 @@ export class JoinCompletion extends Checker {
     }
   }
 
-  /** A removed learner must have dropped its cluster's id once it has been connected to all members for all of `leaveBound`. */
   private *expectLeaving(cluster: number, { id: node, incarnation: ticket }: Member): Wait {
     const { view } = this;
     for (const since = view.now; ;) {

@@ -8,9 +8,10 @@ import { checkExplanation } from './join-checks.ts';
 import { STEPS } from './join-progress.ts';
 
 /**
- * Checks join-bounded: a request to join gets its response, and each step before the binding ends, within its timeout. A node
- * that goes down is exempt, and a change of its role or term ends its step. Also checks, for join-refusals-explained, that
- * some node has logged each refusal before the response.
+ * Checks join-bounded: a request to join gets its response, and each step before the binding ends, within its timeout
+ * by the node's own clock. Pauses and saves postpone that. A node that goes down is exempt, and a change of its role or
+ * term ends its step. Also checks join-refusals-explained: a refusal has a finding and a hint, and some node has logged
+ * it before.
  */
 export class JoinDeadlines extends Checker {
   readonly stepsOf = ['raft'];

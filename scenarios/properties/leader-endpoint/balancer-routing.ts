@@ -21,10 +21,14 @@ const MAX_DELAY: Micros = 50_000;
 const MAX_RESPONSE_TIME: Micros = 6 * MAX_DELAY + 300_000;
 
 /**
- * Checks balancer-follows: the balancer sends no request to a node that has long been unable to return 200,
- * and marks a node up that has long been able to. Doubt favours the balancer: the first rule counts a node as
- * able if it might have returned 200, the second only if it certainly would have.
- * A request is exempt if the balancer has not chosen a server for it: it uses an open connection, or is a retry.
+ * Checks balancer-follows: the balancer sends no request to a node that has been unable to return 200 for as long as
+ * `fall` checks take, and marks a node up that has been able to for as long as one failed and `rise` passed checks
+ * take.
+ *
+ * A request is exempt if the balancer has not chosen a server for it: it uses an open connection, or is a retry. A node
+ * need not be marked up while a fault affects it, its links to the balancer lose messages or take over 50 ms, or a
+ * check times out before its response can arrive. A run with TCP checks is exempt, because they do not identify the
+ * leader.
  */
 export class BalancerRouting extends Checker {
   readonly sendsOf = ['connect', ...FORWARDED_KINDS];

@@ -29,8 +29,9 @@ class ServerRecord {
 }
 
 /**
- * Checks balancer-counts: it counts every health check and response itself, and compares the result with the balancer's marks
- * after each of its steps, even one that leaves its state unchanged. A restart of the balancer begins a new count.
+ * Checks balancer-counts: the balancer marks a server up after exactly `rise` passed checks in a row, and down after
+ * exactly `fall` failed ones or a failed first one. A check without a response fails within its timeout. No fault
+ * exempts it, but a restart of the balancer begins a new count.
  */
 export class HealthCheckCounter extends Checker {
   private readonly settings = this.context.balancer ?? missing('balancer');

@@ -50,7 +50,10 @@ export function leaderEndpoint(context: ClusterContext): ClusterFamily {
   };
 }
 
-/** Checks endpoint-exact: each response to a health check is the one in `expected-response.ts`. No fault exempts it. */
+/**
+ * Checks endpoint-exact: each HTTP response of a member has the status and body that its state and clock require. The
+ * leader endpoint returns 200 exactly while the member holds a lease. No fault exempts it.
+ */
 class ExactEndpoint extends Checker {
   /** The health check requests that have no response yet, by id. */
   private readonly open = new Map<number, HttpRequest>();

@@ -14,7 +14,10 @@ export const BRIEF_LEADERS = declared({ tier: 'guarantee', subject: 'leaderless-
   ),
 ]);
 
-/** Compares the leaders that a controller names beside each warning with those in its own log. */
+/**
+ * Checks brief-leaders-are-named, as declared above. Only a warning outside any episode is exempt, which
+ * never-warns-under-a-leader reports.
+ */
 export function checkBriefLeaders(world: Observation, report: Reporter, settings: LeaderlessSettings): void {
   /** The leaders that a controller has logged since each episode began. */
   const logged = new WeakMap<Readonly<Episode>, ReadonlySet<number>>();

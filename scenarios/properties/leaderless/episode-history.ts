@@ -20,7 +20,11 @@ export const EPISODE_HISTORY = declared({ tier: 'guarantee', subject: 'leaderles
   ),
 ]);
 
-/** Compares the ended episodes that a controller logs and lists with those that its responses have shown. */
+/**
+ * Checks episode-history: a controller logs each leaderless episode that a lasting leader has ended, at the latest when
+ * it loses that leader, and lists the newest of those, up to its limit. A restart clears the history. The list of a
+ * controller that runs an earlier commit is exempt.
+ */
 export function checkEpisodeHistory(
   world: Observation,
   view: View,

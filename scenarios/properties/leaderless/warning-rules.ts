@@ -43,8 +43,11 @@ export const WARNING_RULES = declared({ tier: 'guarantee', subject: 'leaderless-
 const PRECISION: Micros = 1_000;
 
 /**
- * Checks the details of the leaderless warning. Four of them are cases of warns-when-leaderless, with ids of their own
- * so that a campaign can require each case. They have its exemptions.
+ * Checks the six promises above about the leaderless warning. Four of them are cases of warns-when-leaderless, with ids
+ * of their own so that a campaign can require each case. A warning is due within 1 s after its threshold, but that time
+ * counts only while the controller reports no leader and no pause, slow disk or faulty clock affects it. A save
+ * postpones it, a restart begins a new episode, and a node that is no member owes none. No fault exempts a wrong
+ * warning.
  */
 export function checkWarningRules(world: Observation, report: Reporter, settings: LeaderlessSettings): void {
   function checkWarning(warning: Warning): void {

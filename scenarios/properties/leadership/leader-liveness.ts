@@ -10,10 +10,13 @@ import { leadersIn } from '../tracking/leaders.ts';
 import type { RunningLeader } from '../tracking/leaders.ts';
 
 /**
- * Checks leader-returns: within a bound after the last change of the conditions, some leader holds a lease,
- * has committed in its own term, and is known to all members that can exchange messages with it. The property
- * applies only if a majority is connected (see {@link hasWorkingMajority}) and the settings allow liveness to be
- * checked. The bound is extended while a leader makes progress with entries of earlier terms.
+ * Checks leader-returns: within a bound after the last change of a link, a clock, a node or a configuration, some
+ * leader holds a lease, has committed in its own term, and is known to all members that can exchange messages with it.
+ * The bound is extended while a leader makes progress with entries of earlier terms.
+ *
+ * Nothing is due with more than nine voters, or without a majority that can elect one of its members and whose nodes
+ * and links are free of faults, other than loss of up to 5 %. A run is exempt if its timeouts are too short for its
+ * network and disks, or its profile has over 5 % loss, a bandwidth limit or saves over 100 ms.
  */
 export class LeaderLiveness extends Checker {
   private readonly isChecked = this.checksLiveness('leader-returns');
@@ -23,10 +26,6 @@ export class LeaderLiveness extends Checker {
   private hasLeader = false;
   private hasWaited = false;
 
-  /**
-   * Restarts the time allowed for electing a leader, after a link, a clock, a node or a configuration has
-   * changed.
-   */
   onConditions(): void {
     if (!this.isChecked) return;
     // Delayed messages on ordered links are part of the change, so the period starts after them.

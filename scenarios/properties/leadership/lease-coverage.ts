@@ -27,7 +27,8 @@ import { leadersIn } from '../tracking/leaders.ts';
  * contains no guard, but it cannot elect 1, because of the logs of 1 and 2.
  *
  * A voter that is down counts as guarded, because a restart starts a new guard; one that lost its disk never
- * votes again. The property is not checked while the clocks cannot be trusted (see {@link ClockTrust}).
+ * votes again. The property is exempt while a clock is stopped or beyond the drift bound, and for two
+ * heartbeat timeouts afterwards.
  */
 export class LeaseCoverage extends Checker {
   private readonly trust = this.use(ClockTrust.of(this.context, this.view));
@@ -42,14 +43,12 @@ export class LeaseCoverage extends Checker {
   private committed = 0;
   private committedTerm = 0;
 
-  /** Records a member's commit index if it is the highest so far. */
   onCommit(state: MemberState): void {
     if (state.commit <= this.committed) return;
     this.committed = state.commit;
     this.committedTerm = termOf(state.durable.log, state.commit);
   }
 
-  /** Records a member's new active configuration. */
   onConfiguration(node: number, configuration: Configuration): void {
     this.active[node] = configuration;
     const [first, ...others] = this.active.flatMap((each) => (each?.members.length ? each : []));

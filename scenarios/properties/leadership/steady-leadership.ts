@@ -11,13 +11,14 @@ import { Checker } from '../checker.ts';
 import { leadersIn } from '../tracking/leaders.ts';
 
 /**
- * Checks leader-stays: a running leader that has held a lease does not step down while it is in steady
- * contact with the same majority of each configuration in its log.
+ * Checks leader-stays: a running leader that has held a lease does not step down while it is in steady contact with the
+ * same majority of each configuration in its log. Contact is steady after a lease and two heartbeat timeouts and rounds
+ * without loss, a fault, or messages that wait behind saves. Such waits do not count for a voter that the leader has
+ * just promoted.
  *
- * A leader is exempt if it transfers leadership or is no longer a voter. It may be deposed by a candidate
- * that won its pre-vote (vote-guard checks those pre-votes) or received TimeoutNow. A voter whose messages
- * wait for a backlog of saves does not count as steady, unless the leader has just made it a voter. Settings
- * and profiles with which a leader cannot keep its lease exempt the run.
+ * A leader is exempt if it transfers leadership, has forfeited its lease or is no longer a voter. It may be deposed by
+ * a candidate that won its pre-vote (vote-guard checks those) or received TimeoutNow. A run is exempt if two heartbeats
+ * do not fit into a lease, or its profile has any loss, a bandwidth limit or saves over 10 ms.
  */
 export class SteadyLeadership extends Checker {
   readonly backlog = this.use(new SaveBacklog(this.context, this.view, this.report));
@@ -46,10 +47,6 @@ export class SteadyLeadership extends Checker {
     this.hasHeldLease[node] = false;
   }
 
-  /**
-   * Records whether a new candidacy is entitled to depose a leader, and counts a check if there is an
-   * established leader.
-   */
   private recordCandidacy(was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
     const { term } = now.durable;
     if (was.durable.term === term) return;

@@ -19,12 +19,10 @@ export class VoteGuard extends Checker {
   /** By node: the local time of its last start. */
   private readonly startedAt: number[] = [];
 
-  /** Records the start of a node, after which it must grant no vote for one heartbeat timeout. */
   onStart(node: number): void {
     this.startedAt[node] = this.view.localClock(node);
   }
 
-  /** Records a TimeoutNow message, and checks a granted pre-vote. */
   onSend(node: number, to: number, payload: Payload): void {
     if (payload.kind === 'timeout-now') {
       this.announced.add(payload.term);

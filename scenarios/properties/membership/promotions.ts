@@ -11,13 +11,10 @@ const MILLION = 1_000_000;
 const HISTORY_TIMEOUTS = 20;
 
 /**
- * Checks promoted-when-caught-up (Raft dissertation, section 4.2.1). A catch-up round replicates the log as
- * it was at the round's start, and promotes the member if it took at most an election timeout. A new voter
- * therefore has every entry that was committed an election timeout before the decision. A save hides the
- * exact time of the decision, so the check uses a lower bound: the sending of the last message that a peer
- * has acknowledged.
- *
- * A leader is exempt while a clock is faulty, and after a stall that is longer than the history.
+ * Checks promoted-when-caught-up (Raft dissertation, section 4.2.1): a new voter has every entry that was committed an
+ * election timeout before its promotion. A save hides the time of that decision, so the timeout counts back from the
+ * sending of the last message that a peer has acknowledged. A leader is exempt while a clock is stopped or beyond the
+ * drift bound, and for two heartbeat timeouts afterwards, and after a stall that is longer than the commit history.
  */
 export class Promotions extends Checker {
   readonly stepsOf = ['raft'];

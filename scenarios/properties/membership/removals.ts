@@ -16,11 +16,13 @@ import { entryOf, hasMember, lastIndexOf, termOf } from '../tracking/log-reading
 const ON_DISK = 'a record of the removal on disk';
 
 /**
- * Checks removal-is-final: a removed node can return only with a blank disk, as a new incarnation. It derives the removals
- * from the committed configurations, and does not rely on their lists of removed members. No fault exempts a member.
+ * Checks removal-is-final: a removed node can return only with a blank disk, as a new incarnation. A member considers
+ * itself removed only if a committed configuration has removed it, and keeps that on its disk. No fault exempts a
+ * member.
  *
- * A _notice_ of removal is a vote response whose `removedAt` is above 0. A member that has committed a removal owes one to
- * each pre-vote request of the removed member, which must then record its removal.
+ * A _notice_ of removal is a vote response whose `removedAt` is above 0. A member that has committed a removal owes one
+ * to each pre-vote request of the removed member. That member must record its removal on a notice, or when it commits
+ * it.
  */
 export class Removals extends Checker {
   readonly stepsOf = ['raft'];

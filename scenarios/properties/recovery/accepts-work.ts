@@ -28,7 +28,16 @@ const GOALS: ReadonlyMap<string, { readonly measure?: string; readonly property?
   ['failover-write', { measure: 'acceptanceBalancerMs', property: 'failover-serves-clients' }],
 ]);
 
-/** Returns the family that judges the results of the acceptance phase, which `scenarios/runs/acceptance/` performs. */
+/**
+ * Checks accepts-work: after the faults, the cluster reaches each goal of the acceptance routine within its bound. The
+ * routine recovers, writes, reads, transfers leadership, joins and removes a member, and fails over.
+ * `scenarios/runs/acceptance/` performs it, and a missed goal also violates its narrower property in {@link GOALS}.
+ *
+ * Nothing is checked without an acceptance phase. A run is exempt if its timeouts are too short for its network and
+ * disks, or its profile has over 5 % loss, a bandwidth limit or saves over 100 ms. The phase is then left out, so no
+ * result arrives here and none of these properties fails through it. `report.exempt` suppresses nothing: it only gives
+ * the summary the reason.
+ */
 export function acceptsWork(context: ClusterContext): ClusterFamily {
   return {
     name: 'acceptance',

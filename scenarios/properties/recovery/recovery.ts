@@ -58,12 +58,16 @@ const CHECKS_PER_BOUND = 100;
 const SETTLED_SLOWDOWN = 10;
 
 /**
- * Checks the cluster periodically from the end of the faults, which also measures the recovery time. The
- * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
- * once after both the time limit and the start of the last client operation.
+ * Checks recovers: once a leader is due after the last fault, and after the start of the last client operation, the
+ * cluster is settled at least once. It then has one leader with a lease, nothing in flight, and reachable members that
+ * equal the leader. Its term no longer grows, and each client's new reads and writes are served.
  *
- * The periodic checks only record what they find. A violation is reported at the end of the quiet period. The
- * run is exempt if it ends too early, if no majority is connected, or if its settings rule out liveness.
+ * - A run is exempt if its timeouts are too short for its network and disks, or its profile has over 5 % loss, a
+ *   bandwidth limit or saves over 100 ms. So is one whose quiet period is too short, or that has no connected majority
+ *   or more than nine voters.
+ * - The term may grow after a transfer, or if loss, saves over 10 ms or a short lease can depose a leader.
+ * - A failed operation is exempt if its client has another read, or write, served. It is also exempt if random loss, a
+ *   short client timeout, a queue left from the faults, a drawn session limit or the balancer's settings explain it.
  */
 class RecoveryMonitor extends Checker {
   readonly sendsOf = ['timeout-now'];
@@ -190,11 +194,6 @@ class RecoveryMonitor extends Checker {
     });
   }
 
-  /**
-   * Returns whether the cluster is settled now: it has one leader with a lease, no change in flight, and
-   * equal members. After the time limit, one such check since the last client operation is enough for the
-   * property.
-   */
   private checkSettled(isPastBound: boolean): boolean {
     const { now } = this.view;
     const missing = whyUnsettled(this.view, reachabilityIn(this.view, this.connectivity), this.growth);
@@ -223,10 +222,7 @@ function settlingTimeOf(context: ClusterContext): Micros {
   return 2 * heartbeatTimeout + 8 * heartbeatInterval + 10 * exchange;
 }
 
-/**
- * Returns a description of a load balancer that has marked all servers down, so that it serves no client, or
- * null.
- */
+/** Describes a load balancer that has marked all servers down, so that it serves no client, or returns null. */
 function describeIdleBalancer(view: View): string | null {
   const balancer = balancerOf(view);
   if (balancer === undefined) return null;

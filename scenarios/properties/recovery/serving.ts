@@ -25,7 +25,7 @@ import { Checker, familyOf } from '../checker.ts';
 const SERVING = declared({ tier: 'guarantee', subject: 'cluster' }, [
   eventually(
     'serves',
-    'While no fault is active, a cluster with a majority serves operations under any settings, provided that clients keep trying for longer than an election and one request to each member can take. It serves at least a quarter of the reads and of the writes. A cluster that has served clients can still elect a leader when the run is over.',
+    'While no fault is active, a cluster with a majority serves operations with any timeouts that the scenario states, provided that clients keep trying for longer than an election and one request to each member can take. Of 40 or more reads, or writes, it serves at least a quarter, unless timeouts or the session limit are drawn, or health checks use only TCP. A cluster that has served clients, and fails them after the faults, still has a running majority when the run is over.',
     ['C4', 'S0.7', 'S3.3'],
   ),
 ]);
@@ -36,9 +36,7 @@ const SERVING = declared({ tier: 'guarantee', subject: 'cluster' }, [
  */
 const MIN_FAILURES = 4;
 
-/**
- * The number of consecutive saves for which the elections in {@link leaderReturnsWithin} may have to wait.
- */
+/** The number of consecutive saves for which the elections in {@link leaderReturnsWithin} may have to wait. */
 const SAVES_PER_ELECTION = 40;
 
 /** The number of reads or writes below which a low share of served ones may be due to chance. */
@@ -48,11 +46,19 @@ const MIN_OPERATIONS = 40;
 const MIN_SHARE = 0.25;
 
 /**
- * Checks serves at the end of the run. It is violated in three ways: clients have waited for the bound without being served
- * by an undisturbed cluster with a majority; too few operations were served; or the majority is lost for good.
+ * Checks serves at the end of the run. It makes three promises:
  *
- * Unlike the other liveness properties, it applies to any settings that a scenario states. Only randomly drawn timeouts are
- * exempt if they are too short, because swarm scenarios draw unworkable ones on purpose to test safety.
+ * - While no fault is active and a majority runs, waiting clients get an operation served within the bound. A violation
+ *   needs four failed or pending operations. A session error counts as served, and a client that the balancer's
+ *   settings keep from the leader is exempt.
+ * - In those periods, a quarter of the reads and of the writes is served. This needs 40 operations of the kind and
+ *   periods that add up to the bound. Drawn timeouts, a drawn session limit or TCP health checks exempt the run.
+ * - If clients were served once and fail after the faults, a majority that could elect a leader still runs a bound
+ *   later. No election is required. A cluster that was bootstrapped beside another is exempt.
+ *
+ * No stated setting exempts the first promise. Drawn timeouts that are too short for the network or its loss exempt the
+ * first two, because swarm scenarios draw unworkable ones on purpose. The third holds even then, as no timeout loses a
+ * disk.
  */
 class ServingMonitor extends Checker implements RequestListener {
   private readonly undisturbed = new UndisturbedPeriod(this.context, this.view);
@@ -228,9 +234,6 @@ class ServingMonitor extends Checker implements RequestListener {
     }
   }
 
-  /**
-   * Accumulates the time since the last call in which clients were waiting and the cluster was undisturbed.
-   */
   private accumulate(): void {
     const { now } = this.view;
     if (now > this.clearSince) this.clearFor += now - Math.max(this.countedUntil, this.clearSince);
@@ -239,10 +242,7 @@ class ServingMonitor extends Checker implements RequestListener {
     this.countedUntil = now;
   }
 
-  /**
-   * Returns whether a client is waiting, other than one that its load balancer's settings keep from the
-   * leader.
-   */
+  /** Returns whether a client is waiting, other than one that its load balancer's settings keep from the leader. */
   private isWaiting(): boolean {
     const waits = (each: ClientRequest): boolean =>
       isReadOrWrite(each) && !isKeptFromLeader(this.view, each.client);

@@ -17,17 +17,18 @@ const MIN_BATCH_SIZE = 16;
 const MAX_APPLY_DELAY: Micros = 5_000;
 
 /**
- * Checks record-converges: on every member that can exchange messages with the leader, the agreed status
- * record of each controller equals the leader's view. A record is a log entry, so it can be committed only
- * after earlier lost entries, which Raft resends on its own schedule.
+ * Checks record-converges: on every member that is connected to the leader, the agreed status record of each controller
+ * equals the leader's view. It is due once one leader has had a lease and a majority, and its links to both controllers
+ * and the members have been unchanged, for the limit of status convergence plus one commit. A transfer restarts that
+ * time, and Raft's resends of lost entries postpone it. A controller whose connection to the leader is degraded is
+ * exempt.
  *
- * A record is due once the leader, its links to both controllers and the members have been unchanged for the limit of
- * status convergence plus one commit, and after that leader's resends. A transfer restarts that time. Runs with loss, slow
- * disks, small batches or a long apply delay are not checked.
+ * A run is exempt if its delays are too long or too variable for proofs of life to pass through a leader well within
+ * the timeout. So is one with any loss, a bandwidth limit, saves over 10 ms, batches below 16 or an apply delay over
+ * 5 ms.
  *
- * A (`a`) is the observer, which holds the record, and B (`b`) is its subject. Deadlines are not stored:
- * `deadlineOf` derives them from the connections and the times below. A method that postpones one must therefore also
- * schedule a wake-up for it.
+ * A (`a`) holds the record, and B (`b`) is its subject. `deadlineOf` derives each deadline from the connections and the
+ * times below, so a method that postpones one must also schedule a wake-up for it.
  */
 export class AgreedRecords extends Checker {
   readonly stepsOf = ['raft'];

@@ -26,8 +26,13 @@ const MIN_OBSERVATIONS = 10_000;
 const OBSERVATION_INTERVAL: Micros = 100_000;
 
 /**
- * Measures the shares of correct rows, from the limit after a change (`statusAccuracy`) and at any time. An exempt row counts
- * as wrong there. It checks lists-are-right under the documented conditions. The result must be told of each overdue row.
+ * Checks lists-are-right: 99.9 % of the rows that are past their limit are correct. A row that converges-in-3s exempts
+ * is left out, unless the reason is lost or late heartbeats. A run is exempt with fewer than 10,000 observations, less
+ * tolerant heartbeat settings than the defaults, over 5 % loss, delays over 200 ms, a bandwidth limit or saves over
+ * 10 ms.
+ *
+ * The measures `statusAccuracy` and `statusAccuracyAtAnyTime` count an exempt row as wrong. The result must be told of
+ * each overdue row.
  */
 export function checkListAccuracy(
   world: Observation,

@@ -44,10 +44,15 @@ export function isCalm(context: ClusterContext, { heartbeat }: ControllerLayerSe
 }
 
 /**
- * Checks two properties that apply once all nodes have run, and no link has lost a message, for {@link SETTLING_TIME}:
+ * Checks that no controller considers another offline once all nodes and links have been free of faults for 10 s:
  *
- * - nobody-offline-when-slow: once all average delays are warm, no controller sees, lists or records another as offline.
- * - nobody-offline-when-calm: with the documented delays, no controller sees or lists another as offline.
+ * - nobody-offline-when-slow applies with delays of over 200 ms and up to 1.5 s, and heartbeat settings at least as
+ *   tolerant as the documented ones. Every average delay must have had 32 samples for 10 s. A wrong record counts too,
+ *   once a leader has had 10 s to correct it.
+ * - nobody-offline-when-calm applies with delays of up to 200 ms, if no proof of life can become as old as the timeout.
+ *   The two members must have had to list each other as online for 10 s.
+ *
+ * A run is exempt from both if its profile has any loss, a bandwidth limit or saves over 10 ms.
  */
 export class SlowNetwork extends Checker {
   readonly deliversOf = ['heartbeat'];

@@ -20,12 +20,12 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   ),
   always(
     'dynamic-threshold',
-    'A controller goes offline exactly when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay. The average exceeds 300 ms only while a link stays slow.',
+    'A controller goes offline only when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay, and a timer that nothing has delayed marks it offline no later. The average exceeds 300 ms only while a link stays slow.',
     ['S1.3'],
   ),
   always(
     'nobody-offline-when-slow',
-    'In a slow network without loss, once the averages have adapted, no controller sees, lists or records another as offline. A wrong record counts once a leader has had 10 s to correct it.',
+    'In a network without loss and with delays of up to 1.5 s, once the averages have adapted, no controller sees, lists or records another as offline. A wrong record counts once a leader has had 10 s to correct it.',
     ['S1.3', 'S1.5'],
   ),
   always(

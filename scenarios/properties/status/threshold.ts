@@ -8,10 +8,13 @@ import type { Payload } from '../cluster.ts';
 /** The average delay before the first sample, in microseconds. It must equal the core's initial value. */
 const INITIAL_AVERAGE = 125_000;
 
-/** The limit of the average, in microseconds, unless the link stays slow. */
+/** The longest one-way delay of a _prompt_ sample, and the limit of the average unless the link stays slow. */
 const PROMPT = 300_000;
 
-/** The range of an estimate's `slowFor`, and the values from which its link stays slow. */
+/**
+ * The range of an estimate's `slowFor`. A link _stays slow_, which lets its average exceed {@link PROMPT}, from
+ * `usually` on, or from `withoutPromptLink` on if none of the controller's links has ever been prompt.
+ */
 const SLOW_FOR = { min: -3 * SECOND, max: 20 * SECOND, usually: 13 * SECOND, withoutPromptLink: 1_200_000 };
 
 /** The time by which a timeout may be late, because timers round to whole microseconds of a drifting clock. */
@@ -24,11 +27,11 @@ interface PeerEstimate {
   average: number;
   /** The newest echoed timestamp that has arrived, by the observer's clock, or -1 if there is none. */
   provenAt: number;
-  /** How long the link has been slow, less a second for each prompt sample, in microseconds. */
+  /** The time for which samples have exceeded {@link PROMPT}, less a second for each prompt one, in microseconds. */
   slowFor: number;
   /** The observer's time of the last sample that brought a newer proof, or of any while `wasPrompt` is false. */
   countedAt: number;
-  /** Whether `slowFor` has reached its minimum. */
+  /** Whether the link has ever been prompt for long enough that `slowFor` reached its minimum. */
   wasPrompt: boolean;
   /** The observer's time at which the last heartbeat arrived, or at which it began to wait for the first. */
   arrivedAt: number;
@@ -42,8 +45,13 @@ interface PeerEstimate {
 const WARM_SAMPLES = 32;
 
 /**
- * Checks dynamic-threshold. It recomputes each moving average from the delivered heartbeats, and compares every transition to
- * offline with the resulting timeout. The transition may be late only at the end of a save or a change of the conditions.
+ * Checks dynamic-threshold: a controller marks a peer offline only after the timeout without a proof of life. That is
+ * the base timeout, plus twice the average delay with `dynamicAdjustment`. The average must equal the one that this
+ * monitor computes from the delivered heartbeats. No fault exempts either rule.
+ *
+ * The mark must not be late either, unless its step is not a timer's, or falls on the end of a save or a change of a
+ * link, a clock or a node. A mark that never comes is left to converges-in-3s. `statuses.ts` calls the `check…` methods
+ * after each step that concerns them.
  */
 export class DynamicThreshold extends Checker {
   readonly deliversOf = ['heartbeat'];
@@ -61,7 +69,6 @@ export class DynamicThreshold extends Checker {
   /** By node: the last true time at which a save or a change of the conditions may have delayed its timers. */
   private readonly delayedAt = Array.from({ length: this.view.nodeCount }, () => 0);
 
-  /** Forgets the averages of a node that has restarted. */
   onStart(node: number): void {
     this.beatAt[node] = this.view.localClock(node);
     this.catchingUp[node] = false;
@@ -108,6 +115,11 @@ export class DynamicThreshold extends Checker {
     return (this.estimates[at] = { incarnation, ...times, ...delays });
   }
 
+  /**
+   * A heartbeat returns two of the receiver's own timestamps: `echo` is the newest that the sender has, which proves it
+   * alive then, and `latest` is the last to have arrived, which measures the delay. `held` is the time for which the
+   * sender has kept `latest`, or -1 if that is unknown.
+   */
   private addSample(estimate: PeerEstimate, node: number, message: StatusHeartbeat): void {
     const isNewProof = message.echo > estimate.provenAt;
     const now = this.view.localClock(node);

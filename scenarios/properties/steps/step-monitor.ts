@@ -163,9 +163,12 @@ interface CountedRule {
 type ApplicableRules = Readonly<Record<keyof Rules, readonly CountedRule[]>>;
 
 /**
- * Assembles each step of a member from the simulator's events, and checks it against the rules for its cause.
- * Effects occur both before and after the release of the state, so a step is complete only when the next
- * event begins or time passes. A step that a crash interrupts is not checked.
+ * Checks that each step of a member keeps the step rules for its cause, which the `*-rules.ts` tables declare. A step
+ * that a crash interrupts is exempt, and so are routine steps beyond {@link REPEATS_CHECKED}. Raft's rules do not apply
+ * to a blank controller's messages, or to an input in {@link BESIDE_RAFT} that leaves Raft's state unchanged.
+ *
+ * Effects occur both before and after the release of the state, so a step is complete only when the next event begins
+ * or time passes.
  */
 export class StepMonitor implements ClusterMonitor {
   private readonly view: View;
@@ -333,10 +336,7 @@ export class StepMonitor implements ClusterMonitor {
   }
 }
 
-/**
- * Formats a step as one line, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent
- * vote-response`.
- */
+/** Formats a step, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent vote-response`. */
 function describe(step: RaftStep, view: View): string {
   const names = new NodeNames(Array.from({ length: view.nodeCount }, (_, node) => view.name(node)));
   const label = (payload: Payload): string =>

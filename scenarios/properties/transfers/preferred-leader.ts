@@ -33,10 +33,7 @@ const DETECTION_TIME = 3 * SECOND;
  * preferred voter that has caught up at the same interval, so the deadline includes it once.
  */
 const CHECK_INTERVAL = 1 * SECOND;
-/**
- * The margin, in microseconds, that the deadline of a transfer includes for clock drift and for saves to
- * disk.
- */
+/** The margin, in microseconds, that a transfer's deadline includes for clock drift and for saves. */
 const SLACK = 1 * SECOND;
 
 /**
@@ -55,19 +52,15 @@ interface Attempt {
 }
 
 /**
- * Checks that a leader transfers leadership to a preferred controller neither too early
- * (hands-over-to-preferred) nor too late (preferred-leads). "The delay" is the setting
- * `preferredLeaderDelay`. The deadline restarts at any change of a link, a clock, a node or the membership, and while
- * the preferred voter lags. It applies only with steady leaders, because one whose lease has gaps cannot decide on a transfer.
+ * Checks that a leader hands over to a preferred controller neither too early nor too late, as declared above. "The
+ * delay" is `preferredLeaderDelay`. The two properties use different clocks, whose values must never be compared.
  *
- * The two properties use different clocks, whose values must never be compared with each other:
- *
- * - Too early is decided by the leader's local clock (`view.localClock`, and the fields named `…Local`). The
- *   leader measures the delay with that clock, so the comparison is exact and needs no margin for drift. It
- *   is made at each transfer attempt.
- * - Too late is decided in true time, the simulator's global clock (`view.now`, and all other time fields).
- *   The deadline depends on links and on other nodes, which share no local clock, so it includes a margin for
- *   drift. It is polled once per {@link CHECK_INTERVAL}.
+ * - hands-over-to-preferred uses the leader's own clock (the fields named `…Local`), so it is exact, and no fault
+ *   exempts it. A handover that is logged with another reason need only keep the delays.
+ * - preferred-leads uses true time. Its deadline restarts at any change of a link, a clock, a node or the membership,
+ *   and while the preferred voter lags. Nothing is due while a fault affects the two or their links. A run is exempt if
+ *   its timeouts are too short for an election or for two heartbeats in a lease, or its profile has any loss, a
+ *   bandwidth limit or saves over 10 ms.
  */
 class PreferredLeaderMonitor extends Checker {
   readonly stepsOf = ['raft'];
@@ -169,10 +162,6 @@ class PreferredLeaderMonitor extends Checker {
     return DETECTION_TIME + CHECK_INTERVAL + SLACK + wait + 2 * this.context.options.electionTimeout;
   }
 
-  /**
-   * Reports a violation of preferred-leads if this node leads without being preferred, although a preferred
-   * voter has been connected to it and caught up for the whole time that {@link boundOf} allows.
-   */
   private check(node: number): void {
     const { view } = this;
     const [leadership, state, own] = [this.leaders.leadership(node), this.stateOf(node), this.settings[node]];

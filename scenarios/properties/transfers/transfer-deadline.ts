@@ -10,12 +10,12 @@ import { Checker } from '../checker.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /**
- * Checks transfer-ends: within an election timeout by its own clock, a member that has started a leadership
- * transfer has completed or abandoned it, and has responded to the requester. The deadline matters because
- * writes are rejected during a transfer.
+ * Checks transfer-ends: within an election timeout by its own clock, a member that has started a leadership transfer
+ * has completed or abandoned it, and has responded to the requester. The deadline matters because writes are rejected
+ * during a transfer. Pauses and saves postpone it, and a member that goes down is exempt.
  *
- * After TimeoutNow there may be another leader, so a leader that has sent it must never abandon the transfer
- * and keep leading.
+ * After TimeoutNow there may be another leader, so a leader that has sent it must never abandon the transfer and keep
+ * leading.
  */
 export class TransferDeadline extends Checker {
   private readonly timeout = transferWithin(this.context.options);
@@ -46,7 +46,6 @@ export class TransferDeadline extends Checker {
     this.pendingRequests.delete(request);
   }
 
-  /** Reports a violation if a leader has dropped a transfer after sending TimeoutNow, and still leads. */
   private checkAbandonment(node: number, was: MemberState, now: MemberState): void {
     const before = transferOf(was);
     if (before?.announced !== true) return;
@@ -60,7 +59,6 @@ export class TransferDeadline extends Checker {
     });
   }
 
-  /** After the timeout, the transfer must have ended, and its requester must have a response. */
   private *expectEnd(node: number, begun: Transfer, term: number): Wait {
     const { view, waits } = this;
     const beganAt = view.localClock(node);

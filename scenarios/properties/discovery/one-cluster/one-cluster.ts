@@ -44,8 +44,9 @@ const RETRY_INTERVALS = 4;
 const CHECK_INTERVAL = 10_000_000;
 
 /**
- * Checks one-cluster-id, which no fault exempts, and forms. A cluster is due once no link, clock or node has changed, and no
- * discovery service has responded wrongly, for the whole bound. `forms` does not apply if the cluster exists from the start.
+ * Checks one-cluster-id and forms, as declared above. No fault exempts one-cluster-id. A cluster is due once no link,
+ * clock or node has changed, and no discovery service has responded wrongly, for the whole bound. It is due only among
+ * nodes that no fault affects, other than loss of up to 5 %, and never if `bootstrapExpect` is 0.
  */
 class OneCluster extends Checker {
   readonly stepsOf = ['cluster'];

@@ -64,8 +64,14 @@ export function leaderChange(context: ClusterContext): ClusterFamily {
 }
 
 /**
- * Follows a handover, or a crash of the leader, in a cluster that has been healthy until then. The promises end with any
- * other fault, election, transfer or change of the membership, and apply only to the settings that service-bounds.ts lists.
+ * Checks handover-serves-clients and failover-serves-clients: once the new leader is elected, each client behind the
+ * balancer is served within the bound declared above. A change is exempt unless the cluster was healthy ({@link
+ * isHealthy}) and free of faults for a client's attempt timeout. The promise ends with any other fault, election,
+ * transfer or change of the membership, with a handover that outlasts its timeout, and when the crashed leader returns.
+ *
+ * A run needs forwarding, no apply delay, no duplicated messages, HTTP checks, and timeouts of checks and attempts that
+ * leave time for a response. A run is exempt if its timeouts are too short for an election or for two heartbeats in a
+ * lease, or its profile has any loss, a bandwidth limit or saves over 10 ms.
  */
 class LeaderChangeMonitor extends Checker implements RequestListener {
   private readonly balancer = balancerNode(this.view);

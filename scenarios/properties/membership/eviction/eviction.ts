@@ -48,12 +48,14 @@ const EVICTION = declared({ tier: 'guarantee', subject: 'membership-changes' }, 
 const BOUND: Micros = 5_000_000;
 
 /**
- * Checks who is removed, and when:
+ * Checks who is removed, and when. No fault exempts the first two properties.
  *
- * - removed-for-a-reason: a removal was requested, or undoes a join, or else is an eviction. No fault exempts it.
- * - eviction-keeps-quorum: an eviction keeps the rules in `checkEviction`. No fault exempts it.
- * - evicts: a member that has been silent for the eviction time, all of it under one lease, is removed within {@link BOUND}.
- *   The leader is exempt while it does not run, or the quota, the minimum of voters or another change prevents that.
+ * - removed-for-a-reason: a removal was requested, or undoes a join, or else is an eviction.
+ * - eviction-keeps-quorum: a leader evicts only with a lease, after the eviction time of silence, and within the quota
+ *   and the minimum of voters.
+ * - evicts: a member that has been silent for the eviction time, all of it under one lease, is removed within {@link
+ *   BOUND}. The leader is exempt while it is paused or has a slow disk or a faulty clock, or while the quota, the
+ *   minimum of voters, another change, a transfer or a full queue prevents that.
  */
 export class EvictionMonitor extends Checker {
   readonly stepsOf = ['raft', 'contact', 'progress'];
@@ -161,7 +163,7 @@ export class EvictionMonitor extends Checker {
     return member.suffrage !== 'voter' && !hasJoined;
   }
 
-  /** Checks the quota, the minimum of voters, the leader's lease, and the member's silence. `voters` counts those before. */
+  /** `voters` is the number before the eviction. */
   private checkEviction(leader: number, member: Member, voters: number, state: MemberState): void {
     this.report.exercise('eviction-keeps-quorum');
     const { minimumVoters } = this.controller.eviction;

@@ -10,9 +10,9 @@ import { LeaseTimes } from './lease-times.ts';
 const MIN_LEASE_SHARE = 0.97;
 
 /**
- * Measures `leadershipShare`: the share of the time, from the first lease until the faults end, in which some leader held a
- * lease. Checks it for replacement-without-downtime if no initial member is left by then. Starting nodes, and stopping or
- * wiping non-members, is part of a replacement; any other fault exempts the run.
+ * Checks replacement-without-downtime: some leader holds a lease for 97 % of the time from the first lease until the
+ * faults end (`leadershipShare`). A run is exempt if an initial member is left by then, or if it has any fault other
+ * than a repair, such as a start, or the crash or wipe of a non-member.
  */
 export class Replacement extends Checker {
   readonly stepsOf = ['raft'];
@@ -58,7 +58,6 @@ export class Replacement extends Checker {
     });
   }
 
-  /** Records the initial members, if that has not been done yet. */
   private begin(): void {
     for (let node = 0; node < this.view.nodeCount && this.first === undefined; node += 1) {
       const configuration = this.stateOf(node)?.configuration;

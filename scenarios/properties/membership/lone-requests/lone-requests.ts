@@ -28,7 +28,7 @@ import { declared, eventually } from '../../declaration.ts';
 const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes' }, [
   eventually(
     'lone-request-succeeds',
-    "While all members are connected and caught up, a join or an operator's request that overlaps with no other has the outcome that it would have on a single machine. An operator gets it within the time for ten entries.",
+    "While all members are connected and caught up, a join or an operator's request that overlaps with no other has the outcome that it would have on a single machine. An operator gets it within the time for ten entries and one retry interval.",
     ['S0.3', 'S0.8', 'S2.7'],
   ),
 ]);
@@ -79,9 +79,15 @@ interface LoneRequest {
 }
 
 /**
- * Checks lone-request-succeeds. It follows one request at a time, if that meets a healthy and idle cluster. The request is
- * exempt as soon as another arrives, a connection is disturbed, the leader is overloaded, or an election occurs that it has
- * not caused.
+ * Checks lone-request-succeeds: a join or an operator's request has the outcome that it would have on a single machine,
+ * and an operator gets it in time. That is promised only if all members follow one leader, are caught up and have no
+ * other request. The request is exempt as soon as another request or an API outage arrives, a fault affects its nodes
+ * or their links, the leader is overloaded, or an election occurs that it has not caused.
+ *
+ * A join is exempt if its timeouts are below {@link ENTRIES_WITHIN}, or its node has another address or no API. So is
+ * the join of a non-member that is not blank, is reserved, is set to another suffrage, or could meet another cluster. A
+ * run is exempt if its timeouts are too short for an election or for two heartbeats in a lease, or its profile has any
+ * loss, a bandwidth limit or saves over 10 ms. So is one whose `leaderTimeout` is below the time for ten entries.
  */
 class LoneRequestMonitor extends Checker {
   readonly stepsOf = ['raft'];

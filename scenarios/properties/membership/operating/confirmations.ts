@@ -19,9 +19,13 @@ interface Pending {
 }
 
 /**
- * Checks that an operator's request gets a response within its timeout, unless the node goes down (wish-answered), and that
- * a confirmed one was really carried out (wish-is-committed, wish-is-visible and transfer-moves-leadership). A node that is
- * no member need not show the change.
+ * Checks the responses to operators' requests:
+ *
+ * - wish-answered: each arrives within its timeout, unless the node goes down. Pauses and saves postpone that.
+ * - wish-is-committed: a confirmed change is in a committed configuration that is no older than the request.
+ * - wish-is-visible: the confirming controller shows that configuration or a later one, unless it is no member.
+ * - transfer-moves-leadership: after a confirmed transfer, its target, or any node if it names none, has won a later
+ *   term. One that is confirmed as unchanged is exempt if it names the last leader or no target.
  */
 export class Confirmations extends Checker {
   private readonly committed = this.shared(CommittedConfigurations).byIndex;

@@ -27,8 +27,9 @@ const REFUSALS = declared({ tier: 'guarantee', subject: 'cluster' }, [
 const FULL_QUEUE = 'too many requests at this controller';
 
 /**
- * Checks that a refusal has a reason that the simulator's record shows to be true (`reasons.ts`). A timeout is exempt, because
- * it refuses nothing. A leader's refusals are taken from its log, which also has the joins that nodes request themselves.
+ * Checks join-refusals-are-true and refusals-are-true: a refusal's code has a reason that was true during the request,
+ * by the simulator's record. This includes the joins that nodes request themselves. No fault exempts it, but TIMEOUT
+ * and NO_LEADER are exempt because they leave the outcome open. Of the refusals to clients, only BUSY is checked.
  */
 class RefusalMonitor extends Checker {
   readonly sendsOf = ['join-check'];

@@ -20,7 +20,11 @@ export interface Work {
 /** The factor by which the guarantee lets work exceed its schedule, which leaves room for back-offs and other timer ranges. */
 const TOLERANCE = 4;
 
-/** Decides whether work is overdue. Its time counts only while its members are undisturbed and not saving. */
+/**
+ * Checks work-gets-done: each piece of {@link Work} makes progress within its `tolerance` times its schedule. The time
+ * restarts when a fault or any loss affects the member, the peers that it needs or its links to them, and their saves
+ * do not count. `own-work.ts` and `leader-work.ts` supply the work, and a bandwidth limit exempts a leader's.
+ */
 export class Deadlines extends Checker {
   /** The factor by which a timer may be late on a clock that still counts as accurate. */
   private readonly slowestClock = 1 / (1 - this.context.options.clockDriftPpm / 1e6);

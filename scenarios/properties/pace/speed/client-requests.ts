@@ -1,4 +1,3 @@
-// Properties: writes-are-prompt, reads-are-prompt and no-needless-messages, for the requests of clients.
 import type { ClientRequest } from '../../../../core/controller/index.ts';
 import type { LogIndex } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
@@ -40,7 +39,13 @@ interface OpenRequest {
   since: Micros;
 }
 
-/** Follows the clients' requests at one member, and checks that each advances in the step that allows it. */
+/**
+ * Checks writes-are-prompt and reads-are-prompt: a member responds to a client in the step in which the entry is
+ * applied or the read is confirmed, and refuses only for a reason in {@link mayRefuse}. A read needs no confirmation in
+ * the first half of a lease. No fault exempts a step, but a request that the member holds for a later leader or batch
+ * is exempt from the first rule. Also checks no-needless-messages: each copy of a forwarded request gets at most one
+ * response.
+ */
 export class ClientRequests {
   private readonly verdicts: Verdicts;
   private open: OpenRequest[] = [];

@@ -1,4 +1,3 @@
-// Property: controllers-are-prompt.
 import type { ControllerMessage, ControllerState } from '../../../../core/controller/index.ts';
 
 import { isFreeToChange, sentIn } from '../../tracking/steps/step.ts';
@@ -21,7 +20,12 @@ const RESPONSES: ReadonlyMap<Cause, readonly Kind[]> = new Map<Cause, readonly K
 /** The requests that a controller serves from its own state. */
 const QUERIES: ReadonlySet<Cause> = new Set<Cause>(['connect', 'http', 'list-controllers', 'list-members']);
 
-/** Checks that a controller does in each step what that step makes possible. */
+/**
+ * Checks controllers-are-prompt: a controller responds to a query or a probe, and forwards, begins, continues and
+ * confirms a join or an operator's request, in the step that makes it possible. No fault exempts a step. A message from
+ * itself or another deployment needs no response. A change may wait for a transfer, another change, a full queue or the
+ * first commit of a term.
+ */
 export function checkControllerWork(
   step: Step,
   was: ControllerState,

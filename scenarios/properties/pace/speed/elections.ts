@@ -1,4 +1,3 @@
-// Properties: elections-are-prompt and transfers-are-prompt.
 import type { Transfer } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { endOf, isUpToDate, isVoterIn, lastIndexOf, majorityOf } from '../../tracking/log-reading.ts';
@@ -8,7 +7,15 @@ import type { MessageOf, Step } from '../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { transferOf } from '../../transfers/transfer-deadline.ts';
 
-/** Checks one member's part in elections and leadership transfers, as a voter, a candidate and a leader. */
+/**
+ * Checks elections-are-prompt and transfers-are-prompt. A voter grants each vote that Raft allows, and a candidate with
+ * a majority advances, in the same step. No member gives up its leader, or its leadership, before its timeout, except
+ * for a higher term, a follower's removal or a handover. A leader hands over only for an operator or a preference, as
+ * soon as its target has the whole log, and the target campaigns at once.
+ *
+ * No fault exempts a step. A node may ignore a request while it is blank or removed, or a lease may rely on it ({@link
+ * mayIgnore}), and may deny a pre-vote while it campaigns itself.
+ */
 export class Elections {
   private readonly verdicts: Verdicts;
   /** The local time of the member's start, or of the last message of a current leader. */

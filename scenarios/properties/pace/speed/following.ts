@@ -1,10 +1,14 @@
-// Properties: writes-are-prompt and catch-up-is-prompt, at a member that stores entries.
 import { hasEntry } from '../../tracking/log-reading.ts';
 import { isAddressee, sentIn } from '../../tracking/steps/step.ts';
 import type { MessageOf, Step } from '../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
-/** Checks that a member responds to an append or a snapshot at once, with all that the leader needs to go on. */
+/**
+ * Checks writes-are-prompt, reads-are-prompt and catch-up-is-prompt at a follower: in the step of its arrival, an
+ * append or a snapshot gets a response that confirms it, and what matches the log is acknowledged, and committed as far
+ * as the leader says. A blank or removed node is exempt, and so is a message of an older term or for another
+ * incarnation.
+ */
 export function checkFollowing(
   step: Step,
   input: MessageOf<'append' | 'snapshot'>,

@@ -1,4 +1,3 @@
-// Properties: writes-are-prompt, catch-up-is-prompt and no-needless-messages, at a leader.
 import type { AppendResponse, LogIndex } from '../../../../core/raft/index.ts';
 import { hasMember, isVoterIn, lastIndexOf } from '../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
@@ -12,7 +11,13 @@ const MAX_HASTY_RESENDS = 2;
 /** A snapshot is lost if its receiver responds to a message that was sent this many heartbeat intervals later. */
 const LOST_AFTER_HEARTBEATS = 6;
 
-/** Checks that a leader sends, and commits, everything that its peers' responses allow, and nothing needless. */
+/**
+ * Checks writes-are-prompt and catch-up-is-prompt at a leader: it commits what a majority has stored, sends entries to
+ * each idle peer and tells each waiting follower, all in the same step, and finds where a log matches in few round
+ * trips. It may withhold entries from a non-voter while a configuration is uncommitted, and forget waiting followers
+ * beyond `maxPending` or behind its log's base. Also checks no-needless-messages: it sends nothing that a peer has
+ * acknowledged, and nothing again without a reason, apart from {@link MAX_HASTY_RESENDS}. No fault exempts a step.
+ */
 export class Replication {
   private readonly verdicts: Verdicts;
   private readonly leadership: Leadership;

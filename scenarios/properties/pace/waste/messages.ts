@@ -1,4 +1,3 @@
-// Properties: no-needless-messages, apart from a leader's appends and snapshots.
 import { dequal } from 'dequal';
 import type { ControllerState, LeaderView } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
@@ -6,7 +5,12 @@ import type { MessageOf, Sent, Step } from '../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { MESSAGES_PER_STEP } from '../../tracking/steps/message-kinds.ts';
 
-/** Checks that one member does not repeat itself. Times are by the member's clock. */
+/**
+ * Checks no-needless-messages, apart from a leader's resends. A member sends nothing twice in one step, except
+ * responses to forwarded requests. A controller does not search while it knows a leader, waits a quarter of the
+ * interval before a retry, and sends a peer at most two extra heartbeats per interval without news. No fault exempts a
+ * step.
+ */
 export class Messages {
   private readonly verdicts: Verdicts;
 
@@ -19,7 +23,6 @@ export class Messages {
     this.verdicts = verdicts;
   }
 
-  /** Checks the messages of a step. */
   check(step: Step): void {
     const { sent } = step;
     if (sent.length === 0) return;

@@ -1,4 +1,3 @@
-// Properties: no-needless-saves.
 import { asImage, diskOf } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterEntry, Image } from '../../cluster.ts';
@@ -9,7 +8,11 @@ import { dequal } from 'dequal';
 
 type Durable = ClusterTypes['Durable'];
 
-/** Checks the saves of a step, and the entries that a leader appends in it. */
+/**
+ * Checks no-needless-saves: every save changes the disk, a member's own snapshot leaves `trailingLogs` entries in the
+ * log, and a leader appends no second entry for a pending write or a recent status change. No fault exempts a step, but
+ * a write without a session may be repeated, and so may a status change in a step that logs something.
+ */
 export function checkSaves(step: Step, verdicts: Verdicts): void {
   verdicts.checks['no-needless-saves'].add();
   if (step.saves.some(isRedundant))

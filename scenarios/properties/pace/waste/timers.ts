@@ -1,4 +1,3 @@
-// Properties: no-needless-timers.
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
@@ -10,7 +9,11 @@ import type { Verdicts } from '../verdicts.ts';
 /** The number of expiries in a row, each after less than a third of its period, that show a timer to be too fast. */
 const HASTY_EXPIRIES = 8;
 
-/** Checks the time between two expiries of each timer of one member, by its own clock. */
+/**
+ * Checks no-needless-timers: no timer fires eight times in a row after less than a third of its period, by the member's
+ * own clock. No fault exempts it. A timer is exempt while it serves pending work, or if {@link periodOf} has no period
+ * for it.
+ */
 export class Timers {
   private readonly verdicts: Verdicts;
   /** For each timer: its last expiry, the period that must follow it, and the number of hasty expiries up to it. */
@@ -23,7 +26,6 @@ export class Timers {
     this.verdicts = verdicts;
   }
 
-  /** Checks a step. */
   check(step: Step): void {
     const { cause, now, was } = step;
     if (this.backoff > 0 && (step.notes.length > 0 || cause === 'hello' || cause === 'hello-answer')) {

@@ -16,11 +16,10 @@ const CATCHING_UP = declared({ tier: 'guarantee', subject: 'replication' }, [
 ]);
 
 /**
- * Checks catches-up: a member that lags behind its leader commits more within {@link progressWithin}, which is also the
- * interval at which the monitor looks for such members.
- *
- * The member is exempt if, in that time, its connection to the leader fails, one of the two waits for a slow save, the leader
- * leaves its term, or the member leaves the configuration. Settings that rule out liveness exempt the run.
+ * Checks catches-up: a member that lags behind its leader commits more within {@link progressWithin}. It is exempt if
+ * it is blank, or if, in that time, a fault other than loss of up to 5 % affects the two or their links, a save takes
+ * over 100 ms, the leader leaves its term, or the member leaves the configuration. A run is exempt if its timeouts are
+ * too short for its network and disks, or its profile has over 5 % loss, a bandwidth limit or saves over 100 ms.
  */
 class CatchUpMonitor extends Checker {
   constructor(context: ClusterContext, view: View, report: Reporter) {

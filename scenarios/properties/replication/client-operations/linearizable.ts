@@ -9,9 +9,9 @@ import { Checker } from '../../checker.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 
 /**
- * Checks linearizability (Herlihy and Wing, 1990): clients observe the store as if one machine executed the
- * operations one at a time, each between its request and its response. An operation begins when its client
- * first sends it. Only the clients' requests and responses are used, and no fault exempts them.
+ * Checks linearizable (Herlihy and Wing, 1990): clients observe the store as if one machine executed the operations one
+ * at a time, each between its first sending and its response. An operation with an unknown outcome may take effect or
+ * not. No fault exempts a history, but one that exceeds the search limit is excused, and counted as such.
  */
 export class LinearizabilityCheck extends Checker {
   readonly sendsOf = ['read', 'command'];
@@ -25,10 +25,7 @@ export class LinearizabilityCheck extends Checker {
   /** By an operation's id: the number of the event of its response, or else of its request. */
   private readonly events = new Map<number, number>();
 
-  /**
-   * Records the start of an operation when a client sends its request. A retry, which has the same request
-   * number (tag), is the same operation.
-   */
+  /** A retry has the same tag, and is the same operation. */
   onSend(client: number, _to: number, payload: Payload): void {
     // A request that the balancer forwards is the client's operation, not a second one.
     if (client === this.balancer) return;
@@ -40,7 +37,6 @@ export class LinearizabilityCheck extends Checker {
     this.events.set(id, this.view.events);
   }
 
-  /** Records the outcome that a client reports for its operation, and checks the history. */
   onRespond(client: number, _request: number, body: ClusterTypes['Response']): void {
     const open = this.open[client];
     if (open === undefined || body.kind !== 'outcome') return;
@@ -60,7 +56,6 @@ export class LinearizabilityCheck extends Checker {
     if (this.watch.verdict === 'unknown') this.report.excuse?.('linearizable', SEARCH_LIMIT);
   }
 
-  /** Marks the operation of a client that has stopped as having an unknown outcome. */
   onStop(client: number): void {
     const open = this.open[client];
     if (open === undefined) return;

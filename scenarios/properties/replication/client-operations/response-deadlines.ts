@@ -22,14 +22,13 @@ const MAX_DRIFT = 0.2;
 const SLACK = 10;
 
 /**
- * Checks the property `answered`: while the conditions stay the same, a running member responds to every
- * request within a bound, if only with a refusal. Each of its links must work or be broken; degraded links
- * exempt it. The bound allows for a new leader, a transfer and a lease, plus the configured timeout for that
- * kind of request.
+ * Checks answered: a member that stays up responds to every request within a bound, if only with a refusal. The bound
+ * allows for a new leader, a transfer and a lease, plus the configured timeout for that kind of request.
  *
- * Requests are served in log order, so the queue of an overloaded leader can exceed any fixed bound. The
- * bound therefore restarts as long as the entries before the request are applied at the rate that the
- * settings allow.
+ * It restarts when a link, a clock or a node changes, while a member is paused, while this one has a slow disk or a
+ * link that is degraded but not broken, and while the entries ahead of the request are applied at the rate that the
+ * settings allow. A run is exempt if its timeouts are too short for its network and disks, or its profile has over 5 %
+ * loss, a bandwidth limit or saves over 100 ms.
  */
 export class ResponseDeadlines extends Checker {
   private readonly isChecked = this.checksLiveness('answered');
@@ -79,10 +78,6 @@ export class ResponseDeadlines extends Checker {
     }
   }
 
-  /**
-   * Returns whether the node keeps up, no other member is paused, and each of its links either works or is
-   * broken.
-   */
   private hasClearConditions(node: number): boolean {
     const { view, connectivity } = this;
     const isClear = (from: number, to: number): boolean =>

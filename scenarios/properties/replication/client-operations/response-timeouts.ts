@@ -11,14 +11,16 @@ const ID = 'no-request-is-dropped';
 const PROPERTIES = declared({ tier: 'guarantee', subject: 'replication' }, [
   eventually(
     ID,
-    'A member that stays up and does not lead responds to every request within its own timeouts, whatever faults the network has. That includes the requests that it has received as the leader.',
+    'A member that stays up and does not lead responds to every request within its longest timeout plus two election timeouts, whatever faults the network has. That includes the requests that it has received as the leader.',
     ['S3.3'],
   ),
 ]);
 
 /**
- * Checks no-request-is-dropped. Only a leader may keep a request until others have responded, which `answered` bounds. So
- * this promise needs neither a working network nor a client that retries. Its time restarts if the member is disturbed.
+ * Checks no-request-is-dropped: a member that stays up responds to every request within {@link boundOf}. The time
+ * restarts while it leads, which `answered` covers, and after a pause, a slow disk or a faulty clock of its own. No
+ * fault of a link exempts it. A run is exempt if its timeouts are too short for its network and disks, or its profile
+ * has over 5 % loss, a bandwidth limit or saves over 100 ms.
  */
 class ResponseTimeouts extends Checker {
   private readonly isChecked = this.checksLiveness(ID);

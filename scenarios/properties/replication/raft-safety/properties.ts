@@ -25,7 +25,8 @@ const ELECTION_LEMMAS = {
   'lease-sound': 'While a lease is valid, no node has committed in a higher term.',
   'message-term':
     "The term of a message never exceeds its sender's durable term, except the prospective term of a pre-vote.",
-  'durable-before-send': 'A message leaves only after the state that it reports is durable.',
+  'durable-before-send':
+    "A request for votes leaves only after the candidate's term and own vote are durable, and an acknowledgement only after its entries are.",
 };
 
 /** By id: the lemmas from which it follows that all members have the same log and state. */

@@ -34,8 +34,9 @@ const CLUSTER_EVENTS = declared({ tier: 'guarantee', subject: 'membership-change
 ]);
 
 /**
- * Checks membership-events and leadership-events: in the simulator event of a step, a controller reports exactly the events that
- * the step requires (`expected-events.ts`). Those that a crash prevents are exempt.
+ * Checks membership-events and leadership-events: a controller reports each change of its committed members, and each
+ * gain or loss of its leadership, exactly once and in the step that causes it. Only events that a crash prevents are
+ * exempt.
  */
 class ClusterEvents extends Checker {
   readonly stepsOf = ['raft', 'view'];

@@ -11,8 +11,8 @@ import { memberOf, settledConfiguration } from '../../tracking/log-reading.ts';
 const NOT_CONNECTED = '<not connected>';
 
 /**
- * Checks listed-fields: it compares each field of a controller's lists with that controller's state, and with the real settings
- * of the listed node. The address of a node that has never run is exempt, because it is unknown.
+ * Checks listed-fields: each field of a controller's lists agrees with that controller's state, and with the real
+ * settings of the listed node. No fault exempts it, but the address of a node that has never run is not compared.
  */
 export class ListedFields extends Checker {
   readonly stepsOf = [];

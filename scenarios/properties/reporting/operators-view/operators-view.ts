@@ -63,9 +63,9 @@ class Reported {
 }
 
 /**
- * Compares the events that each controller reports about its peers, its leader and its mode with each other and with its state.
- * The monitor sees a step's new state before its events, so it checks them at the next step. Events that a crash prevents are
- * exempt.
+ * Checks peer-events, leader-events, events-are-changes and mode-events, as declared above: a controller's events about
+ * its peers, its leader and its mode alternate, and agree with its state after every step. Only events that a crash
+ * prevents are exempt. The monitor sees a step's new state before its events, so it checks them at the next step.
  */
 class StateEvents extends Checker {
   readonly stepsOf = ['raft', 'peers', 'rumours', 'view'];

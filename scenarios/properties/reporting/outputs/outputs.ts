@@ -27,7 +27,10 @@ const OUTPUTS = declared({ tier: 'guarantee', subject: 'reporting', onlyIfNamed:
   ),
 ]);
 
-/** Compares each event, log line and response with the step that has produced it. A step that a crash interrupts is exempt. */
+/**
+ * Checks the three promises above: each event, log line and response of a controller is true of the step that has
+ * produced it, and no required line is missing. A step that a crash interrupts is exempt.
+ */
 class Outputs extends Checker {
   private readonly record = this.shared(OutputRecord);
   private readonly responses = new ResponseCheck(this.record);

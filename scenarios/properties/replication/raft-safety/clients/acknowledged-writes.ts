@@ -1,4 +1,3 @@
-// Properties: acknowledged-is-durable.
 import type { Replicated } from '../../../../../core/controller/index.ts';
 import type { RaftRequest } from '../../../../../core/raft/index.ts';
 import { asImage } from '../../../../nodes/raft-cluster/types.ts';
@@ -16,9 +15,10 @@ const HINT =
   'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';
 
 /**
- * Checks that a quorum can still serve the acknowledged writes. Links are repaired and nodes are restarted at
- * the end of a run, so only lost disks, or members that wrongly believe that they were removed, can prevent
- * it. The cause does not matter: a fault plan that destroys too many disks also violates the property.
+ * Checks acknowledged-is-durable: once a write is acknowledged, a majority of the voters, in the committed
+ * configuration or a newer one, keeps its disks and does not consider itself removed. A fault plan that destroys too
+ * many disks violates it too. Only a cluster that was bootstrapped beside another may lose its disks, because that is
+ * how it is dissolved.
  */
 export class AcknowledgedWrites extends SafetyChecker {
   /** By session: the highest acknowledged sequence number, so that a retry is not counted twice. */

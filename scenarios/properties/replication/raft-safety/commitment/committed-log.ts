@@ -1,4 +1,3 @@
-// Properties: state-machine-safety.
 import { dequal } from 'dequal';
 import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } from '../../../cluster.ts';
 import { describeEntry, entryOf } from '../../../tracking/log-reading.ts';
@@ -13,12 +12,12 @@ interface CommittedEntry {
 }
 
 /**
- * The single, write-once committed log of a run. The entry at each index is the first one that any member
- * committed there, and every member's committed prefix must equal it (state machine safety; Raft paper,
- * figure 3). It starts from the snapshot on the prepared disks.
+ * Checks state-machine-safety (Raft paper, figure 3): every member commits at each index the entry that was first
+ * committed there. No fault exempts it. This class keeps that write-once log, from the snapshot on the prepared disks
+ * on.
  *
- * Only this class writes its public fields. After `onCommit` or `commitFromHistory`, the caller
- * (../commits.ts) passes the entries by which `last` has grown to the other checkers.
+ * Only this class writes its public fields. After `onCommit` or `commitFromHistory`, the caller (../commits.ts) passes
+ * the entries by which `last` has grown to the other checkers.
  */
 export class CommittedLog {
   private readonly safety: SafetyContext;

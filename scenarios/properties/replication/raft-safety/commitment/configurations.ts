@@ -1,4 +1,3 @@
-// Properties: configuration-discipline, vote-kept-until-committed.
 import type { Configuration, Image, Member, MemberState } from '../../../cluster.ts';
 import {
   entryOf,
@@ -12,13 +11,13 @@ import { SafetyChecker } from '../safety-checker.ts';
 const NONE: Configuration = { index: 0, members: [] };
 
 /**
- * Checks the rules for membership changes (Raft dissertation, sections 4.1 and 4.2, with the fix of 2015).
- * The active configuration is the latest in the log or snapshot. A log has at most one uncommitted
- * configuration. Consecutive configurations differ by at most one voter. A leader appends one only after it
- * has committed an entry of its own term.
+ * Checks configuration-discipline (Raft dissertation, sections 4.1 and 4.2, with the fix of 2015). The active
+ * configuration is the latest in the log or snapshot. A log has at most one uncommitted configuration. Consecutive
+ * configurations differ by at most one voter. A leader appends one only after it has committed an entry of its own
+ * term.
  *
- * vote-kept-until-committed is specific to this implementation. A node with an uncommitted configuration that takes its
- * vote away could neither campaign nor vote for a candidate with a shorter log.
+ * Also checks vote-kept-until-committed: no log has an uncommitted configuration that takes its own member's vote away.
+ * That member could neither campaign nor vote for a candidate with a shorter log. No fault exempts either property.
  */
 export class Configurations extends SafetyChecker {
   /** By node: the latest configuration on its disk, as the monitor reads it. */
@@ -74,10 +73,7 @@ export class Configurations extends SafetyChecker {
     });
   }
 
-  /**
-   * Drops the pending check of a configuration that a node has saved, because the node stopped before that
-   * step completed.
-   */
+  /** The step that has saved the configuration never completes. */
   onStop(node: number): void {
     this.pendingChecks[node] = undefined;
   }

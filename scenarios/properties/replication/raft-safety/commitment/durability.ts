@@ -1,4 +1,3 @@
-// Properties: durable-quorum, message-term, durable-before-send.
 import type { AppendResponse, VoteRequest } from '../../../../../core/raft/index.ts';
 import type { Image, Member, MemberState } from '../../../cluster.ts';
 import {
@@ -11,7 +10,14 @@ import {
 } from '../../../tracking/log-reading.ts';
 import { SafetyChecker } from '../safety-checker.ts';
 
-/** Checks that committed entries, and the state that a message reports, are on the required disks. */
+/**
+ * Checks that what is committed or reported is on disk. No fault exempts it.
+ *
+ * - durable-quorum: a leader commits only what a majority of its voters has saved, even if a disk was lost since, and
+ *   every quorum that can still form has a member with all committed entries.
+ * - message-term: a message's term is on its sender's disk, except the prospective term of a pre-vote.
+ * - durable-before-send: a candidate has saved its own vote, and a follower the entries that it acknowledges.
+ */
 export class Durability extends SafetyChecker {
   /** By node: the contents of the disks that it has lost. */
   private readonly lostDisks: Image[][] = [];
@@ -79,7 +85,6 @@ export class Durability extends SafetyChecker {
     });
   }
 
-  /** Checks that the term of an outgoing message is durable. */
   checkTerm(node: number, message: { readonly kind: string; readonly term: number }): void {
     this.exercised['message-term'].add();
     const image = this.images[node];
@@ -91,7 +96,6 @@ export class Durability extends SafetyChecker {
     });
   }
 
-  /** Checks that a candidate's term and its own vote are durable when it requests votes. */
   checkVoteRequest(node: number, request: VoteRequest): void {
     this.checkTerm(node, request);
     this.exercised['durable-before-send'].add();
@@ -104,7 +108,6 @@ export class Durability extends SafetyChecker {
     });
   }
 
-  /** Checks that the term of a response, and the entries that it acknowledges, are durable. */
   checkResponse(node: number, to: number, response: AppendResponse): void {
     const { index, term, success } = response;
     this.checkTerm(node, response);

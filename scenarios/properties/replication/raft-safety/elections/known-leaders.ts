@@ -1,12 +1,11 @@
-// Properties: leader-belief, answers-its-leader.
 import type { AppendResponse } from '../../../../../core/raft/index.ts';
 import type { MemberState } from '../../../cluster.ts';
 import { SafetyChecker } from '../safety-checker.ts';
 
 /**
- * Checks leader-belief and answers-its-leader by tracking the leader that nodes know for each term. Client
- * redirects and the leaderless warning depend on that knowledge. A response to the leader of another term
- * must not echo its request, because that node could count the echo as contact in a later term.
+ * Checks leader-belief: all members that name a leader of a term name the same one, and a member names itself exactly
+ * while it leads. Checks answers-its-leader: a response echoes its request only to the leader of the response's term,
+ * because another node could count the echo as contact in a later term. No fault exempts either.
  */
 export class KnownLeaders extends SafetyChecker {
   /** By term: the first leader that any node has named. A peer can hear from it before its own first save has completed. */
@@ -27,10 +26,6 @@ export class KnownLeaders extends SafetyChecker {
     if (known !== leader) this.reportWrongLeader(node, state, this.name(known));
   }
 
-  /**
-   * Checks that a response to an append or a snapshot echoes the request's heartbeat round and send time only
-   * if it goes to the leader of the response's term.
-   */
   checkResponse(node: number, to: number, { term, sentAt }: AppendResponse): void {
     if (sentAt < 0) return;
     this.exercised['answers-its-leader'].add();

@@ -1,12 +1,13 @@
-// Properties: vote-sound, elected-by-majority, term-vote-monotonic, counts-only-members.
 import type { Image, MemberState } from '../../../cluster.ts';
 import { majorityOf, memberOf, votersIn } from '../../../tracking/log-reading.ts';
 import { SafetyChecker } from '../safety-checker.ts';
 
 /**
- * Records every vote that was ever durable, by member incarnation and term, and checks elections against that
- * record. No vote is cast twice in a term, sent before it is durable, or counted without
- * having been cast. A leader has the votes of a majority of its own configuration.
+ * Checks elections against every vote that was ever durable. No fault exempts it.
+ *
+ * - vote-sound: no vote is cast twice in a term, sent before it is durable, or counted without having been cast.
+ * - counts-only-members, elected-by-majority: a candidate counts only its configuration's voters, and needs a majority.
+ * - term-vote-monotonic: the term on a disk never decreases, and a vote is not withdrawn within its term.
  */
 export class VoteLedger extends SafetyChecker {
   /** The votes that were cast: by incarnation and then by term, the candidate. */
@@ -18,7 +19,6 @@ export class VoteLedger extends SafetyChecker {
     if (after.vote >= 0) this.record(node, after.incarnation, after.term, after.vote);
   }
 
-  /** Checks that a vote that a node is sending is durable. */
   onVoteSent(node: number, to: number, term: number): void {
     this.exercised['vote-sound'].add();
     const image = this.images[node];
@@ -60,7 +60,6 @@ export class VoteLedger extends SafetyChecker {
     }
   }
 
-  /** Checks that a new leader has durable votes from a majority of its configuration. */
   checkMajority(node: number, { durable: { term }, configuration: { members } }: MemberState): void {
     this.exercised['elected-by-majority'].add();
     const votes = votersIn(members, ({ incarnation }) => this.cast.get(incarnation)?.get(term) === node);

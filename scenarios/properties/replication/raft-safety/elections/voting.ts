@@ -1,4 +1,3 @@
-// Properties: votes-for-up-to-date, waits-after-vote, vote-sound.
 import type { VoteRequest } from '../../../../../core/raft/index.ts';
 import type { Input, Micros } from '../../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../../nodes/raft-cluster/types.ts';
@@ -7,8 +6,9 @@ import { endOf, isUpToDate } from '../../../tracking/log-reading.ts';
 import { SafetyChecker } from '../safety-checker.ts';
 
 /**
- * Checks that voters vote only on request, elect only candidates with up-to-date logs (Raft paper, section 5.4.1), and
- * wait for a heartbeat timeout after a vote before they start an election themselves (figure 2).
+ * Checks that voters vote only on request (vote-sound), and only for candidates with up-to-date logs, who state them
+ * truly (votes-for-up-to-date; Raft paper, section 5.4.1). After a vote, a voter's timer starts no election for a
+ * heartbeat timeout (waits-after-vote; figure 2). No fault exempts it, but a restart ends that wait.
  */
 export class Voting extends SafetyChecker {
   /** By node: the local time at which it last granted a vote, if it has granted one since its start. */

@@ -1,4 +1,3 @@
-// Properties: reads-by-lease.
 import { unwrapped } from '../../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../../nodes/raft-cluster/types.ts';
 import type { Input, Micros } from '../../../../../sim/index.ts';
@@ -10,9 +9,9 @@ type Cause = Input<ClusterTypes> | null;
 type LeaderRole = Extract<MemberState['role'], { kind: 'leader' }>;
 
 /**
- * Checks reads-by-lease: a read that no round of heartbeats confirms needs a lease that is valid by the
- * leader's own clock when the read gets its index. That happens at its arrival, or when the leader commits
- * the first entry of its term.
+ * Checks reads-by-lease: a read that no round of heartbeats confirms needs `reads: lease`, and a lease that is valid by
+ * the leader's own clock when the read gets its index. That happens at its arrival, or when the leader commits the
+ * first entry of its term. No fault exempts it, but a single voter needs no confirmation.
  */
 export class LeaseReads extends SafetyChecker {
   /** Checks a step that has changed the pending reads of a leader that stays in its term. */

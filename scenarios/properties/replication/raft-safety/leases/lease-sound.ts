@@ -3,8 +3,8 @@ import type { MemberState } from '../../../cluster.ts';
 import { SafetyChecker } from '../safety-checker.ts';
 
 /**
- * Checks lease-sound: while a leader holds a valid lease, nothing is committed in a higher term. It is exempt while the
- * clocks cannot be trusted (see tracking/clock-trust.ts).
+ * Checks lease-sound: while a leader holds a valid lease, nothing is committed in a higher term. It is exempt while a
+ * clock is stopped or beyond the drift bound, and for two heartbeat timeouts afterwards.
  */
 export class LeaseSoundness extends SafetyChecker {
   onLeaseRenewal(node: number, state: MemberState): void {

@@ -1,4 +1,3 @@
-// Properties: log-matching, terms-monotone-along-log.
 import { dequal } from 'dequal';
 import type { ClusterEntry } from '../../../cluster.ts';
 import { describeEntry } from '../../../tracking/log-reading.ts';
@@ -13,9 +12,9 @@ export interface ObservedEntry {
 }
 
 /**
- * Checks log matching (Raft paper, figure 3) over the whole run: the entry at a given index and term, and the
- * term of its predecessor, are the same on every disk at all times. By induction, two logs that agree at one
- * index and term then agree on all earlier entries, so no hash of the prefix is needed.
+ * Checks log-matching (Raft paper, figure 3): the entry at an index and term, and the term of its predecessor, are the
+ * same on every disk at all times. By induction, logs that agree there agree on all earlier entries. Checks
+ * terms-monotone-along-log: terms never decrease along a log, or exceed the disk's own. No fault exempts either.
  */
 export class LogHistory {
   private readonly safety: SafetyContext;

@@ -1,4 +1,3 @@
-// Properties: counts-only-members.
 import type { Progress } from '../../../../../core/raft/index.ts';
 import type { Configuration, MemberState } from '../../../cluster.ts';
 import { holdsForMajority, lastIndexOf } from '../../../tracking/log-reading.ts';
@@ -15,12 +14,11 @@ interface Claim {
 }
 
 /**
- * Checks that a leader counts only acknowledgements from the voters of its active configuration, including
- * itself if it is one. It recomputes the commit index, the quorum contact and the confirmation of reads from
- * the leader's progress for its peers. A step that ends by appending a configuration has counted by the previous one.
+ * Checks counts-only-members: a majority of the voters in a leader's active configuration, including itself if it is
+ * one, has acknowledged each commit index, quorum contact and confirmed read, by the leader's progress for its peers.
+ * No fault exempts it, but a step that ends by appending a configuration may have counted by the previous one.
  */
 export class QuorumCounting extends SafetyChecker {
-  /** Checks that a majority of the voters has acknowledged a leader's new commit index. */
   checkCommit(
     leader: number,
     before: MemberState,

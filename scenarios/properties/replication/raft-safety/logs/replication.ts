@@ -1,4 +1,3 @@
-// Properties: match-index-sound, match-monotonic, index-order, bounded-windows.
 import type { Leader, Progress, Proposal } from '../../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../../core/controller/index.ts';
 import type { MemberState } from '../../../cluster.ts';
@@ -9,7 +8,12 @@ import { leadersIn } from '../../../tracking/leaders.ts';
 type LeaderRole = Leader<Replicated>;
 
 /**
- * Checks each leader's replication progress against its peers' real logs, and the limits on its pending work.
+ * Checks a leader's record of its peers and its pending work. No fault exempts it.
+ *
+ * - match-index-sound: a peer's disk has the leader's log up to its match index, unless it is new or has a higher term.
+ * - match-monotonic, index-order: that index never decreases, is below the next index, and is within the leader's log.
+ * - bounded-windows: pending proposals, reads and appends stay within their limits, and include no acknowledged append
+ *   and no second entry for a client's retry.
  */
 export class Replication extends SafetyChecker {
   /** By leader: its newest pending client proposal when the monitor last checked it. */
@@ -20,7 +24,6 @@ export class Replication extends SafetyChecker {
       if (known !== undefined && known.match > 0) this.checkMatch(node, state, peer, known);
   }
 
-  /** Checks each peer whose progress has changed in a leader's step. */
   onProgressChange(node: number, before: LeaderRole, after: LeaderRole, state: MemberState): void {
     let longest = 0;
     for (let peer = 0; peer < after.progress.length; peer += 1) {
@@ -89,10 +92,7 @@ export class Replication extends SafetyChecker {
     });
   }
 
-  /**
-   * Checks that a leader appends no second entry for a client's retry of a pending request. Otherwise, the
-   * log would grow with each retry.
-   */
+  /** A second entry for a pending request would make the log grow with each retry. */
   private checkNoDuplicate(node: number, state: MemberState, role: LeaderRole, newest: Proposal): void {
     const { log } = state.durable;
     const entry = entryOf(log, newest.index);

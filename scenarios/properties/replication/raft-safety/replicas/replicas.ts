@@ -1,5 +1,3 @@
-// Properties: state-machine-safety, state-digest, snapshot-fold, snapshot-sessions, snapshot-configuration,
-//   exactly-once.
 import type { ClusterSnapshot, MemberState, StateMachine } from '../../../cluster.ts';
 import { describeConfiguration } from '../../../tracking/log-reading.ts';
 import { SafetyChecker } from '../safety-checker.ts';
@@ -7,7 +5,12 @@ import { agrees, sameMachine } from './reference-state-machine.ts';
 
 type Sessions = ClusterSnapshot['sessions'];
 
-/** Checks that the members' state machines and snapshots equal the result of applying the committed log. */
+/**
+ * Checks that a member's state machine (state-digest) and client sessions (exactly-once) equal the result of applying
+ * the committed log. So do a snapshot's state, sessions and configuration (snapshot-fold, snapshot-sessions and
+ * snapshot-configuration), and it never replaces a newer one. Nothing uncommitted is applied (state-machine-safety). No
+ * fault exempts it, but an index for which the monitor has no reference state is not compared.
+ */
 export class Replicas extends SafetyChecker {
   /**
    * By node: the index of a snapshot that it saved before the monitor knew that index to be committed. A step can commit,
