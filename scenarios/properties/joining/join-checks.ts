@@ -34,9 +34,10 @@ interface Progress {
  * - join-rejects-unreachable: a check passes only if the node's response has arrived during the same join.
  * - join-refusals-explained: a logged refusal has a finding and a hint.
  * - join-atomic: a new member has its reservation's ticket, only a bound node is reported as joined, and a definite
- *   refusal adds no member.
+ *   refusal adds no member. A node is bound once the cluster has committed that it has accepted that ticket.
  *
- * No fault exempts a leader. One that is asked to join itself needs no responses.
+ * No fault exempts a leader. The repeated join of a member ends after two steps, and adds nobody. If that member is
+ * the leader itself, those steps need no responses.
  */
 export class JoinChecks extends Checker {
   readonly stepsOf = ['raft'];

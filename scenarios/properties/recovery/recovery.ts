@@ -24,7 +24,7 @@ import { Checker } from '../checker.ts';
 const RECOVERY = declared({ tier: 'guarantee', subject: 'cluster' }, [
   eventually(
     'recovers',
-    'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client has its response, a new write and a linearizable read are served to every client that requests them, the term no longer grows, and no backlog remains.',
+    'Within the bounds after the last fault, the reachable members know the same leader, no change is in flight, their logs and states are equal, every client has its response, a new write and a linearizable read are served to every client whose own settings and network permit that, the term no longer grows, and no backlog remains.',
     ['C4', 'S0.7', 'S3.3'],
   ),
 ]);

@@ -50,7 +50,7 @@ export function isCalm(context: ClusterContext, { heartbeat }: ControllerLayerSe
  *   tolerant as the documented ones. Every average delay must have had 32 samples for 10 s. A wrong record counts too,
  *   once a leader has had 10 s to correct it.
  * - nobody-offline-when-calm applies with delays of up to 200 ms, if no proof of life can become as old as the timeout.
- *   The two members must have had to list each other as online for 10 s.
+ *   Both members must have run among healthy links, and known of each other, for 10 s.
  *
  * A run is exempt from both if its profile has any loss, a bandwidth limit or saves over 10 ms.
  */

@@ -64,8 +64,9 @@ class Reported {
 
 /**
  * Checks peer-events, leader-events, events-are-changes and mode-events, as declared above: a controller's events about
- * its peers, its leader and its mode alternate, and agree with its state after every step. Only events that a crash
- * prevents are exempt. The monitor sees a step's new state before its events, so it checks them at the next step.
+ * its peers, its leader and its mode alternate, and agree with its state after every step. Events that a crash
+ * prevents are exempt, and a controller that is removed or has no configuration reports no non-member. The monitor sees
+ * a step's new state before its events, so it checks them at the next step. {@link ListedFields} checks listed-fields.
  */
 class StateEvents extends Checker {
   readonly stepsOf = ['raft', 'peers', 'rumours', 'view'];
