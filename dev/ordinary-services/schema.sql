@@ -1,0 +1,10 @@
+create table items (id text primary key, stock int not null, price int not null);
+create table orders (id serial primary key, item text not null references items, is_shipped boolean not null default false);
+create table jobs (id serial primary key, order_id int not null references orders);
+create table accounts (id text primary key, password text not null, balance int not null);
+create table sessions (token text primary key, account text not null references accounts);
+create table posts (id int primary key, likes int not null);
+create table bookings (id serial primary key, seat int not null);
+insert into items values ('lamp', 1, 30), ('desk', 100, 200);
+insert into accounts values ('ann', 'first-phrase', 100), ('bob', 'second-phrase', 100);
+insert into posts values (1, 0);
