@@ -104,6 +104,7 @@ const SECONDS = {
   'long tests check': 733,
   'long tests in-place': 885,
   'long tests since': 600,
+  'long tests ordinary': 170,
   'install MySQL': 60,
   'tests on MySQL': 120,
   'long tests live': 403,
@@ -207,11 +208,7 @@ const LONG_TESTS = {
   'correct-changes': ['dev/known-bugs/correct-'],
   outputs: ['dev/outputs/'],
   'quiet-or-broken': ['examples/quiet-or-broken.'],
-  remedies: [
-    'gates/warning-remedies.',
-    'gates/hidden-failures.',
-    'extensions/programs/properties/undecided-programs.',
-  ],
+  remedies: ['dev/reasons/', 'gates/hidden-failures.', 'extensions/programs/properties/undecided-programs.'],
   balancer: ['extensions/live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/input/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['extensions/live/'],
@@ -227,6 +224,7 @@ const LONG_TESTS = {
   ],
   'in-place': ['extensions/check/in-place/'],
   since: ['dev/known-routes/since.'],
+  ordinary: ['dev/ordinary-services/'],
   mongodb: [
     'extensions/programs/databases/mongodb/',
     'extensions/check/mongodb.',
@@ -450,7 +448,7 @@ export const LONG = [
   ),
   longTests(
     'warnings',
-    'correct examples are silent, broken ones are not, and the remedies of warnings work',
+    'correct examples are silent, broken ones are not, and each reason of a verdict has its program',
     ['quiet-or-broken', 'remedies'],
   ),
   longTests('check', 'check on services with known wrong and correct routes', ['check'], CHECK),
@@ -460,6 +458,7 @@ export const LONG = [
     ['in-place'],
     CHECK,
   ),
+  longTests('ordinary', 'check on correct ordinary services, and on their broken twins', ['ordinary'], CHECK),
   longTests('since', 'check --since against the full check, on generated changes', ['since'], CHECK),
   {
     name: 'mysql',

@@ -105,6 +105,6 @@ it('a pass prints one line with the runs, faults and checks that the runs had', 
 it('a budget that ends a gate before its runs leaves it incomplete, with both numbers', async () => {
   const options = { runs: 1_000_000, budget: '1ms', requireComplete: true };
   expect(await runGate(counterSystem, options, NO_OVERRIDES, LOCATION)).toMatch(
-    /^INCOMPLETE[^]*its budget left time for \d+ runs? of 1,000,000/,
+    /^INCOMPLETE[^]*its budget left time for \d+ runs? of\s+1,000,000/,
   );
 });

@@ -92,11 +92,11 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   }
   const made = `${formatCount(hashes.length, 'run')}${total === null ? '' : ` of ${total.toLocaleString('en')}`}`;
   if (budget.wasCut) {
-    const cut = `the test's time limit left time for ${made}. Raise its timeout: test(name, { timeout: 0 }, …).`;
-    evidence.tally.addClaims([gap(THE_GATE, cut)]);
+    const remedy = 'Raise its timeout: test(name, { timeout: 0 }, …).';
+    evidence.tally.addClaims([gap(THE_GATE, `because the test's time limit left time for ${made}`, remedy)]);
   } else if (total !== null && hashes.length < total) {
-    const cut = `its budget left time for ${made}. Raise it, or leave out runs to make as many as it allows.`;
-    evidence.tally.addClaims([gap(THE_GATE, cut)]);
+    const remedy = 'Raise it, or leave out runs to make as many as it allows.';
+    evidence.tally.addClaims([gap(THE_GATE, `because its budget left time for ${made}`, remedy)]);
   }
   const recheck = yield* awaited(subject.recheck?.());
   if (typeof recheck === 'string') return end(recheck);

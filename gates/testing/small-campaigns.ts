@@ -1,3 +1,5 @@
+import { utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { writeTree } from '../../platform/testing/temporary-project.ts';
@@ -68,7 +70,13 @@ export interface Case {
   /** The files without the mistake, if they differ. */
   readonly rightFiles?: Record<string, string | object>;
   /** The keys of a scenario file, with the mistake and without it. */
-  readonly scenario?: readonly [string, string];
+  readonly scenario?: readonly [string, string?];
+  /** Lines before the definition. */
+  readonly imports?: string;
+  /** One of the files, which is older than the others. */
+  readonly staleFile?: string;
+  /** Further options of the command. */
+  readonly options?: readonly string[];
   readonly seeds?: number;
   readonly says: string;
 }
@@ -77,18 +85,19 @@ export interface Case {
 export async function campaignIn(
   sandbox: Sandbox,
   parts: string,
-  { files, seeds = 2 }: Partial<Case>,
+  { files, seeds = 2, imports = '', staleFile, options = [] }: Partial<Case>,
   scenario?: string,
   ...more: string[]
 ): Promise<{ outcome: unknown; acceptable: readonly string[] } & Record<Field, string>> {
   writeTree(sandbox.directory, {
     'app.mjs': server(''),
     ...files,
-    'system.ts': `${PRELUDE}\nexport default defineSystem({ ${parts} });`,
+    'system.ts': `${PRELUDE}\n${imports}\nexport default defineSystem({ ${parts} });`,
     'own.yaml': `name: own\nsummary: own\nsystem: ./system.ts\n${scenario}`,
   });
+  if (staleFile !== undefined) utimesSync(join(sandbox.directory, staleFile), 0, 0);
   const subject = scenario === undefined ? ['--system', './system.ts'] : ['--scenario', './own.yaml'];
-  const campaign = ['--seeds', `1..${seeds}`, '--jobs', '1', '--no-shrink', '--json', ...more];
+  const campaign = ['--seeds', `1..${seeds}`, '--jobs', '1', '--no-shrink', '--json', ...options, ...more];
   await sandbox.run(createBackend(sandbox.host()), ...subject, ...campaign);
   const document = JSON.parse(sandbox.stdout) as Document;
   const { outcome, observed = [], undecided = [], acceptable = [], remarks = [], error } = document;
@@ -107,8 +116,16 @@ export function accepting(ids: readonly string[]): string {
   return `accept: ${JSON.stringify(ids.map((failure) => ({ failure, reason: 'Known.' })))}`;
 }
 
-/** Tests that each case has its message in this field, and loses it with the entries that it prints, or with its remedy. */
-export function testCases(cases: Record<string, Case>, outcome: string, field: Field): void {
+/**
+ * Tests that each case has its message in this field, and loses it with its remedy. The entry that it prints must accept that
+ * message and no other. `onSeen` gets the message and the id in that entry.
+ */
+export function testCases(
+  cases: Record<string, Case>,
+  outcome: string,
+  field: Field,
+  onSeen: (sentence: string, id: string | undefined) => void = () => {},
+): void {
   const campaignOf = (parts: string, each: Case, scenario?: string): ReturnType<typeof campaignIn> => {
     const sandbox = new Sandbox();
     onTestFinished(() => sandbox.remove());
@@ -117,16 +134,17 @@ export function testCases(cases: Record<string, Case>, outcome: string, field: F
   it.each(Object.entries(cases))('for %s', async (_name, each) => {
     const result = await campaignOf(each.wrong, each, each.scenario?.[0]);
     expect(result).toMatchObject({ outcome, [field]: expect.stringContaining(each.says) as string });
-    if (field === 'warnings' || outcome === 'vacuous') return;
-    const accepted = await campaignOf(
-      `${each.wrong}, ${accepting(result.acceptable)}`,
-      each,
-      each.scenario?.[0],
+    const sentence = result[field].split('\n').find((line) => line.includes(each.says)) ?? '';
+    if (field === 'warnings' || outcome === 'vacuous') return onSeen(sentence, undefined);
+    const blocking = [result.observed, result.undecided].flatMap((text) =>
+      text === '' ? [] : text.split('\n'),
     );
-    expect(accepted).toMatchObject({
-      outcome: expect.stringMatching(/^passed$|^vacuous$/) as string,
-      acceptable: [],
-    });
+    const id = result.acceptable[blocking.indexOf(sentence)];
+    onSeen(sentence, id);
+    const accepted = await campaignOf(`${each.wrong}, ${accepting([id])}`, each, each.scenario?.[0]);
+    const others = result.acceptable.filter((other) => other !== id);
+    expect(accepted.acceptable).toEqual(others);
+    expect(accepted.outcome).toMatch(others.length === 0 ? /^passed$|^vacuous$/ : /^incomplete$|^violated$/);
   });
 
   it.each(Object.entries(cases).filter(([, each]) => hasRemedy(each)))('only for %s', async (_name, each) => {
@@ -140,6 +158,6 @@ export function testCases(cases: Record<string, Case>, outcome: string, field: F
 }
 
 /** Whether a case also has its system without the mistake. */
-export function hasRemedy({ right, rightFiles, scenario }: Case): boolean {
-  return (right ?? rightFiles ?? scenario) !== undefined;
+function hasRemedy({ right, rightFiles, scenario }: Case): boolean {
+  return (right ?? rightFiles ?? scenario?.[1]) !== undefined;
 }

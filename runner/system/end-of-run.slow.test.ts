@@ -42,7 +42,8 @@ it.each([
     const { code, output } = await command(...given);
     // No run of the campaign decides the property.
     expect(code).toBe(option === '--seed' ? 0 : 4);
-    expect(output).toMatch(/^(?:INCOMPLETE|VACUOUS).*\n +undecided +answers-in-the-end/);
+    expect(output).toMatch(/^(?:INCOMPLETE|VACUOUS).*\n +\w+ +answers-in-the-end/);
+    expect(output).toMatch(/\n +undecided +answers-in-the-end/);
     expect((await command(...given, '--require-complete')).code).toBe(4);
     const { properties } = schema.parse(JSON.parse((await command(...given, '--json')).output));
     expect(properties.find(({ id }) => id === 'answers-in-the-end')).toMatchObject({

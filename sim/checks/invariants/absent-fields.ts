@@ -92,7 +92,7 @@ export class AbsentFields {
     const reads = `reads only the state of ${[...statesRead].join(', ')}`;
     const remedy = 'See whether the requests, messages and timers reach it.';
     if (searchedLists === 'empty')
-      return [missedByChance(subject, `because it ${reads}, in which it searches only empty lists`, remedy)];
+      return [missedByChance(subject, `because it searches only empty lists, and ${reads}`, remedy)];
     if (!activities.includes('stepped'))
       return [missedByChance(subject, `because it ${reads}, which has taken no step`, remedy)];
     // A state such as a count of errors is meant to stay as it is.

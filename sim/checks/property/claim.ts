@@ -92,10 +92,10 @@ export const gap: Reason = (subject, reason, remedy) => {
   return { ...sentence(id, `${subject}, ${reason}`, remedy), id, severity: 'gap' };
 };
 
-/** A gap unless some run meets it. */
+/** A gap unless some run meets it. Its id has the reason's first clause, so examples, which vary, must come later. */
 export const missed: Reason = (subject, reason, remedy) => ({
   ...sentence(subject, `${subject}, ${reason}`, remedy),
-  id: gapId(subject),
+  id: gapId(subject, reason.split(/[,:;]/, 1)[0]),
   severity: 'gap',
   scope: 'seeds',
 });

@@ -124,7 +124,8 @@ export const faultAudit: Audit = (run) => {
     },
     onResult() {
       for (const kind of FAULT_OPTIONS) {
-        const [need, subject] = [NEEDS[kind], `the kind of fault '${kind}'`];
+        const need = NEEDS[kind];
+        const subject = `the kind of fault '${kind}'`;
         if (need === null || !namesFault(definition.faults, kind)) continue;
         const remedy = `It needs ${need.what}. If the system has that, run more seeds.`;
         if (injected.has(kind) || need.isPossible(run) || !isFixed)

@@ -10,6 +10,8 @@ import { NodeActivity } from './node-activity.ts';
 /** Fewer requests or inputs can all come to nothing by chance. */
 const MIN_IN_VAIN = 5;
 
+const CLIENT_REQUESTS = "the clients' requests";
+
 const SAY_WHAT_SERVES = 'If that is a success, say so with the option isServed.';
 const SAY_THAT_NONE_IS_DUE = "If they are meant to get none, give the system responses: 'none'.";
 
@@ -60,7 +62,7 @@ function auditServed(judged: Requests, all: Requests, activity: NodeActivity, ru
   const needsNone = definition.responses === 'none';
   // Clients retry on their own, so a run that happens to have no planned request must not vouch for the others.
   if (judged.length === 0 || (!isPlanned && hasRequests && !needsNone)) return;
-  const subject = isPlanned ? SERVED_REQUESTS : "the clients' requests";
+  const subject = isPlanned ? SERVED_REQUESTS : CLIENT_REQUESTS;
   const last = judged.findLast(({ outcome }) => outcome !== 'open');
   const example = formatResponse(last?.response);
   if (isPlanned && definition.isServed !== undefined) {
@@ -79,14 +81,14 @@ function auditServed(judged: Requests, all: Requests, activity: NodeActivity, ru
   if (!isPlanned && !areMany) return;
   const hint = isPlanned ? SAY_WHAT_SERVES : undefined;
   if (judged.some(isServed))
-    claim(missed(subject, `which all got the response ${example}, and changed nothing`, hint));
+    claim(missed(subject, `which changed nothing, and all got the response ${example}`, hint));
   // The report of a vacuous campaign has the errors of requests that were not served.
   else if (last?.outcome === 'doubtful')
     claim(missed(subject, `which seem to be all refused, as with ${example}`, hint));
   else if (last === undefined && !needsNone)
     claim(missed(subject, 'which got no response', SAY_THAT_NONE_IS_DUE));
   else if (last === undefined && hasRequests && activity.areMembersMute)
-    claim(missed(subject, 'which got no response, and no member has sent any message'));
+    claim(missed(CLIENT_REQUESTS, 'which made no member send any message'));
 }
 
 function auditRestarts(judged: Requests, { restarts }: NodeActivity, { claim }: AuditedRun): void {

@@ -63,7 +63,8 @@ export function lastingUnserved(
   isServed: (response: unknown) => unknown,
 ): readonly Claim[] {
   const kind = kindOf(alike[0]?.request);
-  const [successes, refusals] = [`the successes of ${kind}`, `the refusals of ${kind}`];
+  const successes = `the successes of ${kind}`;
+  const refusals = `the refusals of ${kind}`;
   const isSuccess = ({ response }: Completed): boolean => isServed(response) !== false;
   const outcomes = alike
     .map((each) => seen(isSuccess(each) ? successes : refusals, each.requestedAt))

@@ -203,7 +203,13 @@ export class RecoveryWait {
       if (this.overdue !== null) report.claim?.({ kind: SLOW_RECOVERY, key: id, text });
       const remedy = 'If the system may take that long, give the property the option recoversWithin.';
       if (this.hasJumped && this.jumps.total > MAX_PLAUSIBLE_LEASE)
-        report.claim?.(missed(`the recovery for ${id}`, `because it came only ${when}`, remedy));
+        report.claim?.(
+          missed(
+            `the recovery for ${id}`,
+            `because it needed all clocks to be moved ahead, by ${durationOfMicros(this.jumps.total)}`,
+            remedy,
+          ),
+        );
     } else if (silence !== null && outstanding.needsExpiry === true) {
       // Silence explains a missing response well, but missing data in a response only in some systems.
       report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);

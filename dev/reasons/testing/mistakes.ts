@@ -1,9 +1,8 @@
 import { createRequire } from 'node:module';
-import { describe, expect, it } from 'vitest';
-import { KILL, forgetful, hasRemedy, server, testCases } from './testing/small-campaigns.ts';
-import type { Case } from './testing/small-campaigns.ts';
+import { KILL, forgetful, server } from '../../../gates/testing/small-campaigns.ts';
+import type { Case } from '../../../gates/testing/small-campaigns.ts';
 
-/* Each warning and each doubt appears for its mistake, and disappears with its remedy. */
+/* Systems with a mistake in their programs, their invariants or their options. */
 
 const ECHO =
   "(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);";
@@ -64,7 +63,7 @@ const asking = (afterSending: string) =>
 
 const COUNTS = "properties: [always('p', (world) => world.state('a')?.count !== -1)]";
 
-const WARNINGS: Record<string, Case> = {
+export const WARNINGS: Record<string, Case> = {
   'an error that only restart accepts': {
     wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
     right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['tired'] }))",
@@ -199,7 +198,7 @@ const WARNINGS: Record<string, Case> = {
   },
 };
 
-const DOUBTS: Record<string, Case> = {
+export const GAPS: Record<string, Case> = {
   'a misspelt field of a state': {
     wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
     right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
@@ -232,7 +231,7 @@ const DOUBTS: Record<string, Case> = {
   'requests that change nothing': {
     wrong: "...machines, nodes: { a: replying('closed', 0) }",
     right: "...machines, nodes: { a: replying('closed', 0) }, isServed: (response) => response === 'closed'",
-    says: 'and changed nothing',
+    says: 'which changed nothing',
   },
   'a server whose every body is a refusal': {
     wrong: '...service',
@@ -353,7 +352,7 @@ const DOUBTS: Record<string, Case> = {
   },
 };
 
-const FAILURES: Record<string, Case> = {
+export const FAILURES: Record<string, Case> = {
   'a status 404 that follows a fault for good': {
     wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
     right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
@@ -374,15 +373,3 @@ const FAILURES: Record<string, Case> = {
     says: 'because without any fault, next() fails',
   },
 };
-
-describe('a campaign fails', () => testCases(FAILURES, 'violated', 'observed'));
-
-describe('a campaign is incomplete', () => testCases(DOUBTS, 'incomplete', 'undecided'));
-
-describe('a campaign passes with a warning', () => testCases(WARNINGS, 'passed', 'warnings'));
-
-it('each of these cases has a remedy that is tried', () => {
-  expect(
-    Object.entries({ ...WARNINGS, ...DOUBTS, ...FAILURES }).filter(([, each]) => !hasRemedy(each)),
-  ).toEqual([]);
-});
