@@ -7,7 +7,7 @@ import {
   forward,
   onForwardResponse,
   onForwardTimer,
-  undelivered,
+  unknownOutcome,
 } from './forwarding/client-forwarding.ts';
 import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
 import { commitsEarlierConfiguration } from './known-configuration.ts';
@@ -112,8 +112,8 @@ function onMessage(
     case 'forward':
       if (message.cluster === state.cluster)
         return serveClient(state, FORWARDED + from, message.request, now, port);
-      // This node has lost its disk since it led the sender's cluster, and may lead another one by now.
-      port.send(from, undelivered(message.request, null));
+      // This node has lost its disk since it led the sender's cluster, so it may have served an earlier copy.
+      port.send(from, { kind: 'forward-response', response: unknownOutcome(message.request) });
       return state;
     case 'forward-response':
       return withForwarded(state, onForwardResponse(state, message.response, now));

@@ -162,7 +162,12 @@ describe('a leader', () => {
       request: { ...WRITE, cluster: 5 },
       response: { reason: 'SESSION_EXPIRED' },
     },
-    { what: 'a request for another cluster', cluster: 5, request: WRITE, response: { reason: 'NOT_LEADER' } },
+    {
+      what: 'a write for another cluster',
+      cluster: 5,
+      request: WRITE,
+      response: { reason: 'UNKNOWN_OUTCOME' },
+    },
   ])('responds to the follower that has forwarded $what', ({ cluster = CLUSTER, request, response }) => {
     const { sent, responses } = leader().receive(4, { kind: 'forward', cluster, request });
     expect(sent).toMatchObject([{ to: 4, response: { tag: 7, ...response } }]);

@@ -124,15 +124,18 @@ export function onForwardTimer({ forwarded }: Follower, now: Micros, out: Forwar
 
 /** Returns the response that the client gets now, or null if it must wait. */
 function responseTo(pending: PendingRequest, follower: Follower, now: Micros): ClientResponse | null {
-  const { request, tag, deadline, response } = pending;
+  const { request, deadline, response } = pending;
   // The log of another cluster says nothing about this request.
   if (pending.cluster === follower.cluster) {
     if (response !== null && writtenAt(response) <= follower.raft.replica.applied) return response;
     if (now < deadline) return null;
   }
-  // The leader may have appended a write, whereas a read has no effect.
-  const reason = request.kind === 'read' ? 'BUSY' : 'UNKNOWN_OUTCOME';
-  return { kind: 'refused', tag, reason, leader: null };
+  return unknownOutcome(request);
+}
+
+/** Returns the response to a request that a leader may have received. It may have appended a write, whereas a read has no effect. */
+export function unknownOutcome({ kind, tag }: ClientRequest): ClientResponse {
+  return { kind: 'refused', tag, reason: kind === 'read' ? 'BUSY' : 'UNKNOWN_OUTCOME', leader: null };
 }
 
 /** Returns the index of the entry that a response acknowledges, or 0 if there is none. */

@@ -20,3 +20,20 @@ it.each([
 
   expect(fixture.violated).toEqual(violated);
 });
+
+it.each([
+  ['has begun another join', true, []],
+  ['has begun no join', false, ['join-refusals-are-true']],
+])('checks a JOIN_IN_PROGRESS once the refusing step, which %s, is durable', (_what, hasBegun, violated) => {
+  const fixture = new MonitorFixture(refusals(documented)).startAll();
+
+  fixture.note(0, partial({ kind: 'join-ended', join: -1, node: 2, outcome: 'JOIN_IN_PROGRESS' }));
+  fixture.world.node(0).savingSince = fixture.world.now;
+  fixture.pass(5000);
+  fixture.world.node(0).savingSince = -1;
+  fixture.save(0, fixture.world.durable(0));
+  if (hasBegun) fixture.send(0, 1, partial({ kind: 'join-check', join: 7 }));
+  fixture.pass(1);
+
+  expect(fixture.violated).toEqual(violated);
+});

@@ -5,6 +5,7 @@ import { Checker, familyOf } from '../../checker.ts';
 import type { Note, Payload, Request, Response } from '../../cluster.ts';
 import { always, declared } from '../../declaration.ts';
 import { isVague } from '../../reporting/outputs/output-record.ts';
+import type { Wait } from '../../time/waits.ts';
 import { OCCUPIED, hasUnfinishedJoin, initReasons, joinReasons, operatorReasons } from './reasons.ts';
 import type { JoinEnd, Reasons, StartedJoin } from './reasons.ts';
 import { RefusalRecord } from './refusal-record.ts';
@@ -95,15 +96,23 @@ class RefusalMonitor extends Checker {
     if (running?.join === join) this.joins.delete(leader);
     if (outcome === 'joined' || outcome === 'repeated') return this.report.exercise('join-refusals-are-true');
     if (isVague(outcome)) return;
+    const what = `the join of ${this.name(node)} with ${outcome} (${found})`;
+    if (join < 0 && outcome === 'JOIN_IN_PROGRESS')
+      return this.waits.start(this.expectOtherJoin(leader, node, what));
     const started = running?.join === join ? running : this.startingNow(join, node);
-    const reasons: Reasons =
-      join < 0 && outcome === 'JOIN_IN_PROGRESS'
-        ? [
-            ['another unfinished join', running !== undefined || hasUnfinishedJoin(this.view, leader, node)],
-            [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= this.maxPending],
-          ]
-        : joinReasons(this.record, leader, note, started);
-    this.check(leader, `the join of ${this.name(node)} with ${outcome} (${found})`, reasons, node);
+    this.check(leader, what, joinReasons(this.record, leader, note, started), node);
+  }
+
+  private *expectOtherJoin(leader: number, node: number, what: string): Wait {
+    const hasOther = (): boolean => this.joins.has(leader) || hasUnfinishedJoin(this.view, leader, node);
+    const isFull = (this.open.get(leader)?.size ?? 0) >= this.maxPending;
+    // The refusing step may have begun that join, which shows only once the step's saves are durable.
+    if (!isFull && !hasOther()) yield* this.waits.untilIdle(leader);
+    const reasons: Reasons = [
+      ['another unfinished join', hasOther()],
+      [FULL_QUEUE, isFull],
+    ];
+    this.check(leader, what, reasons, node);
   }
 
   private startingNow(join: number, node: number): StartedJoin {

@@ -70,10 +70,12 @@ export class ResponseCheck {
     });
   }
 
-  /** Only a leader that steps down does not know the outcome of a write. */
-  wrongAtLeader({ before, after }: ControllerStep, response: Payload): string | null {
+  /** Only a leader that steps down, or a node that has left the request's cluster, does not know the outcome of a write. */
+  wrongAtLeader(step: ControllerStep, response: Payload): string | null {
     if (response.kind !== 'refused' || response.reason !== 'UNKNOWN_OUTCOME') return null;
-    return before.role.kind === 'leader' && after.role.kind !== 'leader' ? null : 'outcome';
+    const { before, after, was } = step;
+    const hasLeft = (receivedIn(step, 'forward')?.cluster ?? was.cluster) !== was.cluster;
+    return hasLeft || (before.role.kind === 'leader' && after.role.kind !== 'leader') ? null : 'outcome';
   }
 
   /** The leader logs the end of each join, and so does a controller that gets no response from it. */
