@@ -89,7 +89,7 @@ export function withStandIns(data: ExperimentData, dialogue: Dialogue): readonly
 }
 
 function writeKeys(path: string, variables: Variables): void {
-  writeFileWhole(path, `# Written by \`lockstep check\`.\n${envFileText(variables)}`, 'private');
+  writeFileWhole(path, envFileText(variables, '# Written by `lockstep check`.'), 'private');
 }
 
 /**

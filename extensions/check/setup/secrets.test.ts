@@ -1,5 +1,6 @@
 import { parseEnv } from 'node:util';
 import { expect, it } from 'vitest';
+import { parseEnvFile } from '../../../platform/secrets/env-files.ts';
 import { envFileText, secretsIn, withoutSecrets } from './secrets.ts';
 
 it('finds passwords in URLs, and values of at least 5 characters whose names suggest a secret', () => {
@@ -30,6 +31,31 @@ it.each(['postgres', 'postgresql', 'mysql', 'mysql2', 'mariadb', 'redis', 'redis
 it('writes an env file that Node reads back', () => {
   const variables = { A: ' a # b', B: "it's # b", C: "`it's` # c", D: 'two\nlines', E: 'a\'`"b' };
   expect(parseEnv(envFileText(variables))).toEqual(variables);
+});
+
+it('keeps the carriage returns of a key', () => {
+  const variables = { KEY: '-----BEGIN KEY-----\r\nab+/\r\n', JSON: '{\r\n"a": "it\'s"}' };
+  expect(parseEnvFile(Buffer.from(envFileText(variables)))).toEqual(variables);
+});
+
+it('reads each pair of short values back unchanged, or names the variable that it refuses', () => {
+  const parts = ['', "'", '"', '`', '\\', '\\n', '\r', '\n', '#', ' '];
+  const values = parts.flatMap((first) => parts.map((second) => first + second));
+  const refused = [];
+  for (const A of values)
+    for (const B of parts) {
+      let text;
+      try {
+        text = envFileText({ A, B });
+      } catch (error) {
+        expect(String(error)).toMatch(/cannot hold the variable [AB] /);
+        refused.push(A + B);
+        continue;
+      }
+      expect(parseEnvFile(Buffer.from(text))).toEqual({ A, B });
+    }
+  expect(refused).toContain('\\n\r');
+  expect(refused.filter((value) => !value.includes('\\'))).toEqual([]);
 });
 
 it('replaces a secret password in the query of a URL', () => {

@@ -1,5 +1,7 @@
 import type { Variables } from '../project/env-file.ts';
 import type { Workload } from './from-tests/workload.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { parseEnvFile } from '../../../platform/secrets/env-files.ts';
 import { maskText } from '../../../platform/secrets/secrets.ts';
 import { MIN_SECRET_LENGTH, partsOf } from '../../../platform/secrets/recognise.ts';
 
@@ -64,13 +66,37 @@ export function storedForm(value: string): string {
   return isChanged ? encodeURIComponent(value.toWellFormed()) : value;
 }
 
-/** The text of a `.env` file that dotenv reads back as these variables. */
-export function envFileText(variables: Variables): string {
-  const quoted = (value: string): string => {
-    const quote = ["'", '`', '"'].find((each) => !value.includes(each)) ?? '';
-    return quote + value + quote;
-  };
-  return Object.entries(variables)
-    .map(([name, value]) => `${name}=${quoted(value)}\n`)
-    .join('');
+/** The ways to write a value. Only double quotes have escapes, and only an escape keeps a carriage return. */
+const notationsOf = (value: string): readonly string[] => [
+  ...["'", '`', '"'].filter((quote) => !value.includes(quote)).map((quote) => quote + value + quote),
+  value,
+  `"${value.replaceAll('\r', '\\r').replaceAll('\n', '\\n')}"`,
+];
+
+/**
+ * Appends variables to the text of a `.env` file, so that dotenv reads each of them back unchanged.
+ *
+ * @throws {CommandError} if the format cannot hold one of them
+ */
+export function envFileText(variables: Variables, start = ''): string {
+  let text = start.replace(/[^\n]$/, '$&\n');
+  const written: (readonly [string, string])[] = [];
+  for (const [name, value] of Object.entries(variables)) {
+    written.push([name, value]);
+    const candidates = ['', ...notationsOf(value).map((notation) => `${name}=${notation}\n`)];
+    // A quote in one line can change how an earlier line is read.
+    const line = candidates.find((candidate) => {
+      const read = parseEnvFile(Buffer.from(text + candidate));
+      return written.every(([each, expected]) => read[each] === expected);
+    });
+    if (line === undefined)
+      throw new CommandError('usage', `an env file cannot hold the variable ${name} unchanged`, {
+        notes: [
+          'Its name has an unusual character, or its value has a mix of quotes, backslashes and line breaks.',
+          'Give it a simpler name or value for the tests.',
+        ],
+      });
+    text += line;
+  }
+  return text;
 }

@@ -211,9 +211,7 @@ export function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE
     if (!ignored.split('\n').includes(LOCAL_ENV_FILE))
       writeFileWhole(ignoreFile, `${LOCAL_ENV_FILE}\n${ignored}`);
     const path = resolve(directory, folder, LOCAL_ENV_FILE);
-    const [text, existing] = [(readProjectFile(path) ?? '').replace(/[^\n]$/, '$&\n'), readEnvFile(path)];
-    const added = Object.entries(localEnv).filter(([name, value]) => existing[name] !== value);
-    writeFileWhole(path, text + envFileText(Object.fromEntries(added)), 'private');
+    writeFileWhole(path, envFileText(localEnv, readProjectFile(path) ?? ''), 'private');
   }
   const envFiles = [...guess.envFiles, ...(hasLocal ? [join(folder, LOCAL_ENV_FILE)] : [])];
   writeFileWhole(
