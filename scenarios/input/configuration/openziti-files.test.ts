@@ -216,6 +216,9 @@ describe('a setting that OpenZiti reads and Lockstep does not use', () => {
   it.each([
     'cluster: { logLevel: " WARN", snapshotInterval: 72h, commitTimeout: 1ms, dialer: 7, bindAddress: 1 }',
     'network: 7',
+    'diagnostics: { slowHandlers: }',
+    'diagnostics: { slowHandlers: { warnThreshold: 0s, maxStackDumps: 0 } }',
+    'diagnostics: { slowHandlers: { enabled: on, warnThreshold: 50ms, maxStackDumps: 1 } }',
     'network: { hostMetrics: , minRouterCost: 0x10, cycleSeconds: -1, routerConnectChurnLimit: "0" }',
     'ctrl: { options: { connectTimeoutMs: 1s, outQueueSize: 0, maxQueuedConnects: many } }',
     'ctrl: { options: { connectTimeout: 30ms, outQueueSize: 4.0 } }',
@@ -229,6 +232,17 @@ describe('a setting that OpenZiti reads and Lockstep does not use', () => {
   ])('is accepted if OpenZiti starts with it: %s', (text) => {
     expect(read(text).faults).toEqual([]);
   });
+});
+
+it.each([
+  'diagnostics: on',
+  'diagnostics: { slowHandlers: { warnThreshold: 50 } }',
+  'diagnostics: { slowHandlers: { enabled: "true" } }',
+  'diagnostics: { slowHandlers: { enabled: on, warnInterval: 0s } }',
+  'diagnostics: { slowHandlers: { enabled: true, maxStackDumps: 0 } }',
+  'diagnostics: { slowHandlers: { enabled: true, warnInterval: soon } }',
+])('reports once that OpenZiti does not start with %s', (text) => {
+  expect(read(text).faults).toHaveLength(1);
 });
 
 it('accepts integers in every YAML 1.1 notation', () => {

@@ -2,7 +2,7 @@ import type { NamedKey, ValueRule } from './openziti-rule.ts';
 import { ifDefined } from '../../../sim/format/yaml/if-defined.ts';
 
 /*
- * The requirements of OpenZiti 2.0 and of 2.1.0-pre2 for the sections that Lockstep does not use, key by key, in the order in which
+ * The requirements of OpenZiti 2.0 and of 2.1.0-pre2 and later for the sections that Lockstep does not use, key by key, in the order in which
  * it reads them. The sections of its own code list every key, and those that its libraries read may have further ones.
  */
 
@@ -317,6 +317,23 @@ const events: ValueRule = {
   ),
 };
 
+/** Defines a key of `slowHandlers` whose value must also be positive if that feature is enabled. */
+const positiveIfEnabled = (name: string, is: 'number' | 'duration'): NamedKey[] => [
+  [name, is === 'number' ? number : durationString],
+  [name, { is, from: 1, elseDefault: true, onlyIf: { sibling: 'enabled', values: ['true'] } }],
+];
+
+const slowHandlers = section(
+  ['enabled', { is: 'truth' }],
+  ...['warnThreshold', 'warnInterval', 'stackDumpThreshold', 'stackDumpInterval'].flatMap((name) =>
+    positiveIfEnabled(name, 'duration'),
+  ),
+  ...['maxStackDumps', 'minGoroutineGroup', 'maxStackDumpBytes'].flatMap((name) =>
+    positiveIfEnabled(name, 'number'),
+  ),
+  ['stackDumpDir', text],
+);
+
 /** OpenZiti's rules for a whole controller file. `serverStart` reports missing top-level keys. */
 export const OPENZITI: ValueRule = inSchema(
   section(
@@ -370,6 +387,7 @@ export const OPENZITI: ValueRule = inSchema(
       ),
     ],
     ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
+    ['diagnostics', { ...section(['slowHandlers', { ...slowHandlers, orNothing: true }]), orNothing: true }],
     ['edge', { ...section(...edge), orNothing: true }],
     ['web', { is: 'list', of: open(listener) }],
     ['events', events],

@@ -110,6 +110,7 @@ export const UNUSED_SECTIONS: readonly AnyField[] = [
     'commandRateLimiter',
     'connectEvents',
     'db',
+    'diagnostics',
     'edge',
     'healthChecks',
     'identity',
