@@ -1,4 +1,4 @@
-import type * as fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Micros, Claim, RunSpan } from '../../sim/index.ts';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
 import { gap } from '../../sim/checks/property/claim.ts';
@@ -78,4 +78,24 @@ export function arbitraryDoubts<A>(arbitrary: fc.Arbitrary<A>): readonly Claim[]
   const values = drawnValues(arbitrary, 0);
   for (let done = 0; done < SAMPLES; done += 1) values.next();
   return [...reported];
+}
+
+/** Returns a doubt for each setting of `fc.configureGlobal` that a gate ignores, unless the gate has its own. */
+export function globalSettingDoubts(own: {
+  readonly runs?: number;
+  readonly budget?: string;
+  readonly seed?: unknown;
+}): readonly Claim[] {
+  const { numRuns, seed } = fc.readConfigureGlobal();
+  const ignored = [
+    ...(numRuns !== undefined && (own.runs ?? own.budget) === undefined ? [['numRuns', 'runs']] : []),
+    ...(seed !== undefined && own.seed === undefined ? [['seed', 'seed']] : []),
+  ];
+  return ignored.map(([name, option]) =>
+    gap(
+      `the ${name} of fc.configureGlobal`,
+      'because a gate ignores it',
+      `Give the gate the option ${option}.`,
+    ),
+  );
 }

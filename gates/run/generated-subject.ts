@@ -10,7 +10,7 @@ import { drawingSeed } from '../environment-overrides.ts';
 import { checkOptions, runsDoubts } from '../loop/check-options.ts';
 import { shrinkMsOf } from '../loop/run-budget.ts';
 import type { GateSubject } from '../loop/subject.ts';
-import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
+import { arbitraryDoubts, globalSettingDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 import type { TestLocation } from '../test-location.ts';
 import { doubtsOf, replayByCommand, reportByCommand } from './command-report.ts';
@@ -45,7 +45,12 @@ export function generatedSubject<D, T extends ProcessTypes>(
   return {
     properties: [],
     required: [],
-    doubts: [...runsDoubts(given), ...arbitraryDoubts(given.of), ...doubtsOf(given)],
+    doubts: [
+      ...runsDoubts(given),
+      ...arbitraryDoubts(given.of),
+      ...globalSettingDoubts(given),
+      ...doubtsOf(given),
+    ],
     run(seed) {
       const input = valueOf(seed).value;
       const built = spec(inputUse.watched(input));

@@ -176,3 +176,5 @@ function expectKnown(value: unknown, known: readonly string[], name: string): vo
   const unknown = Object.keys(value).find((key) => !known.includes(key));
   if (unknown !== undefined) throw new TypeError(`gate: ${name} has the key '${unknown}', but ${expected}`);
 }
+
+export { globalSettingDoubts } from '../plan/arbitrary-doubts.ts';

@@ -99,7 +99,10 @@ async function runGateSeeds(
     typeof system === 'string'
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test, drawing?.drawnPlans(of))
       : await definedSubject(system, test, drawing?.drawnInputs(system, of));
-  const subject = { ...opened, doubts: [...runsDoubts(options), ...opened.doubts] };
+  const subject = {
+    ...opened,
+    doubts: [...runsDoubts(options), ...(drawing?.globalSettingDoubts(options) ?? []), ...opened.doubts],
+  };
   // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
   const isSingleRun = typeof system === 'string' && options.runs === 1;
   const seeds = seedsOfGate(subject, options, overrides, isSingleRun);
