@@ -10,7 +10,7 @@ import type { Member } from './real-api.ts';
 
 /** Matches what Node defines on a prototype, and the simulation on each instance. */
 const ON_INSTANCES =
-  /^(?:Performance\w+\.prototype\.(?:name|entryType|startTime|duration|detail)|fs\.Stats\.prototype\.\w+time|fs\.Dir\.prototype\.path|FileHandle\.prototype\.fd|net\.Socket\.prototype\.bytesRead|http2\.Http2Server(?:Request|Response)\.prototype\.\w+)$/;
+  /^(?:Performance\w+\.prototype\.(?:name|entryType|startTime|duration|detail)|fs\.Stats\.prototype\.\w+time|fs\.Dir\.prototype\.path|FileHandle\.prototype\.fd|net\.Socket\.prototype\.bytesRead)$/;
 
 /** Matches the members of classes that are loaded when they are first used. */
 const LOADED_ON_USE = /\b(?:WebSocket|Utf8Stream)\./;

@@ -1,81 +1,134 @@
-import { isIP } from 'node:net';
-import { promisify } from 'node:util';
-import { nodeHttp2 } from './protocol/node-http2.ts';
-import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
-import { withCode, expectObjectIfGiven } from '../internal/argument-errors.ts';
-import { ClientHttp2Session } from './client-session.ts';
-import { Http2ServerRequest, Http2ServerResponse } from './messages.ts';
-import { Http2SecureServer, Http2Server, expectCustomSettings } from './server.ts';
-import { ServerHttp2Session } from './server-session.ts';
-import type { SessionSocket, SessionOptions } from './session.ts';
-import { connect as connectPlain } from '../net/net.ts';
-import { connect as connectSecure } from '../tls/tls.ts';
+import assert from 'node:assert';
+import { AsyncResource } from 'node:async_hooks';
+import type nodeFs from 'node:fs';
+import { STATUS_CODES } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { channelOfNode } from '../diagnostics/diagnostics-channel.ts';
+import { FileHandle } from '../fs/file-handle.ts';
+import { dateHeader } from '../http/http.ts';
+import { nodeModule } from '../internal/node-source.ts';
+import type { Require } from '../internal/node-source.ts';
+import { fileBindings } from './file-pipe.ts';
+import { http1Fallback } from './http1-fallback.ts';
+import { nodeConstant, nodeHttp2 } from './protocol/node-http2.ts';
+import { CALLBACKS } from './multiplexer.ts';
+import type { Callbacks, SessionOptions } from './multiplexer.ts';
+import { FAILURES, SessionHandle } from './session-handle.ts';
+import { OWNER, kTimeout, streamBase } from './stream-base.ts';
+import type { StreamHandle } from './stream-handle.ts';
 
-interface ConnectOptions extends SessionOptions {
-  readonly protocol?: string;
-  readonly servername?: string;
-  readonly createConnection?: (authority: URL, options: ConnectOptions) => SessionSocket;
+/** The names of the error codes of RFC 9113, by number. */
+const ERROR_NAMES = `NO_ERROR PROTOCOL_ERROR INTERNAL_ERROR FLOW_CONTROL_ERROR SETTINGS_TIMEOUT STREAM_CLOSED
+  FRAME_SIZE_ERROR REFUSED_STREAM CANCEL COMPRESSION_ERROR CONNECT_ERROR ENHANCE_YOUR_CALM INADEQUATE_SECURITY
+  HTTP_1_1_REQUIRED`
+  .split(/\s+/)
+  .map((name) => `NGHTTP2_${name}`);
+
+/** The layout of a session's `fields`: offsets in bytes, and then the bits of the first byte. */
+const FIELDS = {
+  kBitfield: 0,
+  kSessionPriorityListenerCount: 1,
+  kSessionFrameErrorListenerCount: 2,
+  kSessionMaxInvalidFrames: 4,
+  kSessionMaxRejectedStreams: 8,
+  kSessionUint8FieldCount: 16,
+  kSessionRemoteSettingsIsUpToDate: 0,
+  kSessionHasRemoteSettingsListeners: 1,
+  kSessionHasPingListeners: 2,
+  kSessionHasAltsvcListeners: 3,
+};
+
+/** Replaces Node's wrapper of a stream that has no native handle. Sessions use every socket as a stream here. */
+function JSStreamSocket(stream: Duplex): Duplex {
+  if ('_handle' in stream) return stream;
+  for (const [name, value] of Object.entries({ _handle: null, ref() {}, unref() {} }))
+    if (!(name in stream)) Object.defineProperty(stream, name, { value, writable: true });
+  return stream.once('end', () => stream.end(() => stream.destroy()));
 }
 
-function openConnection(
-  protocol: string,
-  host: string,
-  port: number,
-  options: ConnectOptions,
-): SessionSocket {
-  if (protocol === 'http:') return connectPlain({ port, host, ...options });
-  const name = isIP(host) === 0 ? { servername: host } : {};
-  if (protocol === 'https:') return connectSecure({ port, host, ALPNProtocols: ['h2'], ...name, ...options });
-  throw withCode(new Error(`protocol "${protocol}" is unsupported.`), 'ERR_HTTP2_UNSUPPORTED_PROTOCOL');
-}
+/** The substitutes for Node's internal modules, which all programs share. */
+const MODULES = {
+  _http_server: http1Fallback,
+  assert,
+  // The module itself would make the program track async contexts, which costs time.
+  async_hooks: { AsyncResource },
+  diagnostics_channel: { channel: channelOfNode },
+  http: { STATUS_CODES, ...http1Fallback },
+  'internal/async_hooks': {
+    defaultTriggerAsyncIdScope: (_id: number, action: (...values: unknown[]) => void, ...values: unknown[]) =>
+      action(...values),
+    symbols: { async_id_symbol: Symbol('async_id_symbol'), owner_symbol: OWNER },
+  },
+  'internal/buffer': {},
+  'internal/fs/promises': { FileHandle },
+  'internal/http': { utcDate: dateHeader },
+  'internal/js_stream_socket': JSStreamSocket,
+  'internal/stream_base_commons': streamBase,
+  'internal/timers': { kTimeout },
+  'internal/url': { URL, getURLOrigin: (url: string) => new URL(url).origin },
+};
 
-/** Implements `http2.connect` over the simulated network. */
-function connect(to: string | URL, ...given: unknown[]): ClientHttp2Session {
-  const [first, second] = given;
-  const listener = typeof first === 'function' ? first : second;
-  const options = (typeof first === 'function' ? {} : (first ?? {})) as ConnectOptions;
-  expectObjectIfGiven('options', first === listener ? undefined : first);
-  expectCustomSettings(options);
-  const authority = typeof to === 'string' ? new URL(to) : to;
-  expectObjectIfGiven('authority', authority, 'of type string or an instance of URL or Object');
-  const protocol = authority.protocol || (options.protocol ?? 'https:');
-  const port = Number(authority.port || (protocol === 'http:' ? 80 : 443));
-  const host = (authority.hostname || authority.host || 'localhost').replace(/^\[(.*)\]$/, '$1');
-  const transport =
-    options.createConnection?.(authority, options) ?? openConnection(protocol, host, port, options);
-  const session = new ClientHttp2Session(transport, options, {
-    authority: `${options.servername ?? host}:${port}`,
-    scheme: protocol.slice(0, -1),
-  });
-  if (typeof listener === 'function') session.once('connect', listener as () => void);
-  return session;
-}
+/**
+ * Creates the simulated `node:http2`. It evaluates Node's own JavaScript over the program's sockets, timers and files, and
+ * replaces only the native code.
+ */
+export function http2Module(require: Require): object {
+  const { constants, getDefaultSettings, getPackedSettings, getUnpackedSettings } = nodeHttp2();
+  // Node stages these for its next call of the binding.
+  let options: SessionOptions = {};
+  let settings: Buffer;
+  let callbacks: Callbacks;
+  const http2 = {
+    ...FIELDS,
+    constants,
+    nameForErrorCode: ERROR_NAMES,
+    nghttp2ErrorString: (code: number) =>
+      Object.values(FAILURES).find(({ errno }) => errno === code)?.message,
+    setCallbackFunctions(...given: unknown[]): void {
+      callbacks = Object.fromEntries(CALLBACKS.map((name, at) => [name, given[at]])) as Callbacks;
+    },
+    Http2Session: class extends SessionHandle {
+      declare readonly [OWNER]: object;
 
-Object.defineProperty(connect, promisify.custom, {
-  value: (...given: Parameters<typeof connect>) =>
-    new Promise((resolve, reject) => {
-      const session = connect(...given);
-      session.once('error', reject);
-      session.once('connect', () => {
-        session.removeListener('error', reject);
-        resolve(session);
-      });
+      constructor(type: number) {
+        super(type === nodeConstant('NGHTTP2_SESSION_SERVER'), options, callbacks);
+      }
+
+      protected override ownersSocket(): Duplex {
+        return Reflect.get(this[OWNER], util.kSocket) as Duplex;
+      }
+
+      protected override stagedSettings(): Buffer {
+        return settings;
+      }
+    },
+  };
+  const bindings = {
+    ...fileBindings(require('fs') as typeof nodeFs),
+    http2,
+    stream_wrap: { ShutdownWrap: Object, streamBaseState: [] },
+    uv: {},
+  };
+  const load = (id: string, modules: object = {}): object =>
+    nodeModule(id, require, { modules: { ...MODULES, ...modules }, bindings }) as object;
+  // The replaced functions would exchange their values with the binding through shared memory.
+  const util = {
+    ...(load('internal/http2/util') as { readonly kSocket: symbol }),
+    getSessionState: (session: SessionHandle) => session.state(),
+    getSettings: (session: SessionHandle, isRemote: boolean) => ({
+      ...(isRemote ? session.remoteSettings : session.localSettings),
     }),
-});
-
-/** Creates the simulated `node:http2`. */
-export function http2Module(): object {
-  const { getDefaultSettings, getPackedSettings, getUnpackedSettings } = nodeHttp2();
-  return withUnsupportedStubs('http2', nodeHttp2(), 'Use http2.connect and http2.createServer.', {
-    Http2ServerRequest,
-    Http2ServerResponse,
-    connect,
-    createSecureServer: (...given: unknown[]) => new Http2SecureServer(...given),
-    createServer: (...given: unknown[]) => new Http2Server(...given),
+    getStreamState: (stream: StreamHandle) => stream.state(),
+    remoteCustomSettingsToBuffer() {},
+    updateOptionsBuffer: (given: SessionOptions) => (options = given),
+    updateSettingsBuffer: (given: object) => (settings = getPackedSettings(given)),
+  };
+  const compat = load('internal/http2/compat', { 'internal/http2/util': util });
+  const core = load('internal/http2/core', { 'internal/http2/util': util, 'internal/http2/compat': compat });
+  return {
+    ...load('http2', { 'internal/http2/core': core }),
     getDefaultSettings,
     getPackedSettings,
     getUnpackedSettings,
-    performServerHandshake: (transport: SessionSocket, options: SessionOptions = {}) =>
-      new ServerHttp2Session(transport, options),
-  });
+  };
 }

@@ -3,6 +3,7 @@ import { addAbortListener } from 'node:events';
 import util from 'node:util';
 import { compileFunction } from 'node:vm';
 import { program } from '../../runtime/current.ts';
+import { deprecate } from './deprecation.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 
 /*
@@ -65,12 +66,22 @@ const SUBSTITUTES: Variables = {
   'internal/events/abort_listener': { addAbortListener },
   'internal/timers': { TIMEOUT_MAX: 2 ** 31 - 1 },
   'internal/util': {
+    assertCrypto() {},
+    assignFunctionName: (value: string, named: object) => Object.defineProperty(named, 'name', { value }),
+    customInspectSymbol: util.inspect.custom,
+    deprecate,
+    deprecateProperty(key: string, message: string, code: string) {
+      const warn = deprecate(() => {}, message, code);
+      return (options: object) => void (key in options && warn());
+    },
     isMacOS: false,
     isWindows: false,
     kEmptyObject: Object.freeze(Object.create(null) as object),
     normalizeEncoding: (name: string) => (buffer.Buffer.isEncoding(name) ? name : undefined),
+    promisify: util.promisify,
     sleep: (ms: number) => program().kernel.spend(ms * 1000),
   },
+  'internal/util/debuglog': { debuglog: () => Object.assign(() => {}, { enabled: false }) },
   'internal/util/inspect': util,
   'internal/util/types': util.types,
   'internal/v8/startup_snapshot': { namespace: { isBuildingSnapshot: () => false } },
@@ -105,13 +116,15 @@ interface Surroundings {
   readonly modules?: Variables;
   /** The globals that the module must not take from the simulator. */
   readonly globals?: Variables;
+  /** Substitutes for native code, by the name of the binding. */
+  readonly bindings?: Variables;
 }
 
 /** Evaluates one of Node's internal modules for the current program, and returns its exports. */
 export function nodeModule(
   id: string,
   require: Require,
-  { modules = {}, globals = {} }: Surroundings = {},
+  { modules = {}, globals = {}, bindings = {} }: Surroundings = {},
 ): unknown {
   capturePrimordials();
   return evaluate(id, {
@@ -119,7 +132,7 @@ export function nodeModule(
     require: (name: string) =>
       modules[name] ?? (name.startsWith('internal/') ? requireInternal(name) : require(name)),
     process: program().process,
-    internalBinding,
+    internalBinding: (name: string) => bindings[name] ?? internalBinding(name),
     primordials,
   });
 }

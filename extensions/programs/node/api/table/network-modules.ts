@@ -102,9 +102,9 @@ export const NETWORK_MODULES: ApiTable = {
   },
   'tls.Server.prototype': { simulated: 'addContext getTicketKeys setSecureContext setTicketKeys' },
   http2: {
-    pure: 'constants getDefaultSettings getPackedSettings getUnpackedSettings sensitiveHeaders',
+    pure: 'constants getDefaultSettings getPackedSettings getUnpackedSettings',
     simulated: `Http2ServerRequest Http2ServerResponse connect createSecureServer createServer
-      performServerHandshake`,
+      performServerHandshake sensitiveHeaders`,
   },
   'http2.Http2ServerRequest.prototype': {
     simulated: `aborted authority complete connection headers httpVersion httpVersionMajor httpVersionMinor
@@ -114,7 +114,7 @@ export const NETWORK_MODULES: ApiTable = {
     simulated: `addTrailers appendHeader connection cork destroy end finished flushHeaders getHeader
       getHeaderNames getHeaders hasHeader headersSent removeHeader sendDate setHeader setTimeout setTrailer
       socket statusCode statusMessage stream uncork writableCorked writableEnded writableFinished
-      writableHighWaterMark writableLength writableNeedDrain write writeContinue writeEarlyHints writeHead`,
-    refused: 'createPushResponse writableObjectMode writeInformation',
+      writableHighWaterMark writableLength writableNeedDrain write writeContinue writeEarlyHints writeHead
+      createPushResponse writableObjectMode writeInformation`,
   },
 };

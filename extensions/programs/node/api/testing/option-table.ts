@@ -49,15 +49,14 @@ export const OPTION_TABLE: Readonly<Record<string, OptionGroup>> = {
   },
   http2: {
     sources: /^(?:internal\/http2\/.*)$/,
-    simulated: `ALPNCallback ALPNProtocols Http2ServerRequest Http2ServerResponse allowHTTP1 allowHalfOpen
-      autoDestroy connectionWindowSize createConnection decodeStrings endStream
-      peerMaxConcurrentStreams protocol sendDate servername settings signal strictSingleValueFields
-      unknownProtocolTimeout waitForTrailers`,
-    harmless: `exclusive maxDeflateDynamicTableSize maxReservedRemoteStreams paddingStrategy parent silent
-      strictFieldWhitespaceValidation validate`,
+    simulated: `ALPNCallback ALPNProtocols Http1IncomingMessage Http1ServerResponse Http2ServerRequest
+      Http2ServerResponse allowHTTP1 allowHalfOpen autoDestroy connectionWindowSize createConnection decodeStrings
+      endStream http1Options length maxOriginSetSize maxOutstandingPings maxOutstandingSettings offset onError origins
+      parent peerMaxConcurrentStreams protocol remoteCustomSettings sendDate servername settings signal statCheck
+      strictFieldWhitespaceValidation strictSingleValueFields unknownProtocolTimeout waitForTrailers`,
+    harmless: `exclusive maxDeflateDynamicTableSize maxReservedRemoteStreams paddingStrategy silent validate`,
     apis: ['http2'],
-    refused: `length maxHeaderListPairs maxSendHeaderBlockLength maxSessionMemory offset onError statCheck
-      streamResetBurst streamResetRate`,
+    refused: `maxHeaderListPairs maxSendHeaderBlockLength maxSessionMemory streamResetBurst streamResetRate`,
   },
   dns: {
     sources: /^(?:dns|internal\/dns\/.*)$/,

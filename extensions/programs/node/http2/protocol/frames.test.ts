@@ -11,7 +11,7 @@ const fields = fc.array(fc.record({ name: text, value: text, isSensitive: fc.boo
 it('decodes headers as they were sent, however the byte stream is split', async () => {
   await fc.assert(
     fc.property(fields, fc.integer({ min: 1, max: 100 }), (sent, size) => {
-      const frames = headerFrames(1, 0, encodeFields(sent), MAX_BYTES);
+      const frames = headerFrames({ type: 1, flags: 0, stream: 1, payload: encodeFields(sent) }, MAX_BYTES);
       const bytes = Buffer.concat(frames.map(encodeFrame));
       const reader = new FrameReader();
       const read = [];
@@ -34,7 +34,9 @@ it('reads arbitrary bytes without throwing', async () => {
 });
 
 it('sets the given flags on the first frame of a header block, and END_HEADERS on the last', () => {
-  expect(headerFrames(1, 1, Buffer.alloc(2 * MAX_BYTES), MAX_BYTES)).toMatchObject([
+  expect(
+    headerFrames({ type: 1, flags: 1, stream: 1, payload: Buffer.alloc(2 * MAX_BYTES) }, MAX_BYTES),
+  ).toMatchObject([
     { type: 1, flags: 1 },
     { type: 9, flags: 4 },
   ]);

@@ -11,3 +11,8 @@ let loaded: Http2 | null = null;
 export function nodeHttp2(): Http2 {
   return (loaded ??= process.getBuiltinModule('node:http2'));
 }
+
+/** One of the numbers in `http2.constants`, which also has those of Node's native code as hidden properties. */
+export function nodeConstant(name: string): number {
+  return Reflect.get(nodeHttp2().constants, name) as number;
+}

@@ -1,7 +1,8 @@
 /** The flow-control window of a receiver. */
 export class ReceiveWindow {
   size: number;
-  private consumedBytes = 0;
+  /** The consumed bytes that have not been granted again. */
+  used = 0;
 
   constructor(size: number) {
     this.size = size;
@@ -12,10 +13,10 @@ export class ReceiveWindow {
    * updates.
    */
   consume(bytes: number): number {
-    this.consumedBytes += bytes;
-    if (this.consumedBytes * 2 < this.size) return 0;
-    const granted = this.consumedBytes;
-    this.consumedBytes = 0;
+    this.used += bytes;
+    if (this.used * 2 < this.size) return 0;
+    const granted = this.used;
+    this.used = 0;
     return granted;
   }
 }

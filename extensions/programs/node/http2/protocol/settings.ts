@@ -10,6 +10,7 @@ export interface Settings {
   readonly maxHeaderListSize: number;
   readonly maxHeaderSize: number;
   readonly enableConnectProtocol: boolean;
+  readonly customSettings?: Readonly<Record<string, number>>;
 }
 
 const UNLIMITED = 2 ** 32 - 1;
@@ -26,16 +27,15 @@ export const INITIAL_SETTINGS: Settings = {
   enableConnectProtocol: false,
 };
 
-/**
- * Serializes settings.
- *
- * @throws if one is out of range
- */
-export function packSettings(settings: Partial<Settings>): Buffer {
-  return nodeHttp2().getPackedSettings(settings);
-}
-
-/** Applies a SETTINGS payload to the previous settings. */
-export function applySettings(payload: Buffer, before: Settings): Settings {
-  return { ...before, ...(nodeHttp2().getUnpackedSettings(payload) as Partial<Settings>) };
+/** Applies a SETTINGS payload to the previous settings. Of the custom ones, it keeps those with a wanted id. */
+export function applySettings(
+  payload: Buffer,
+  before: Settings,
+  isWanted: (id: number) => boolean,
+): Settings {
+  const { customSettings, ...standard } = nodeHttp2().getUnpackedSettings(payload) as Partial<Settings>;
+  const custom = Object.entries({ ...before.customSettings, ...customSettings }).filter(([id]) =>
+    isWanted(Number(id)),
+  );
+  return { ...before, ...standard, ...(custom.length > 0 && { customSettings: Object.fromEntries(custom) }) };
 }
