@@ -1,6 +1,7 @@
 import { stopRecordingSenders } from './labels/sending-lines.ts';
 import type { RunningProgram } from './running-program.ts';
 import { restoreBuiltins } from './isolation/builtin-changes.ts';
+import { refuseBrokenIteration } from './isolation/broken-iteration.ts';
 import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
 import { finishPendingLoads, hasPendingLoads } from './pending-loads.ts';
@@ -71,6 +72,7 @@ export class ProgramDriver implements RunDriver {
           return;
         }
         runGuarded(() => {
+          refuseBrokenIteration();
           if (run.unsettled) run.settle();
           // The watchdog may discard the stack of a step, which Node's list of immediates would not survive.
           process.nextTick(runGuarded, runSteps);

@@ -4,6 +4,7 @@ import { thrownText } from '../../../sim/primitives/values/thrown-text.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
 import type { ExitStatus } from '../os/processes/exit-status.ts';
 import type { Files } from '../os/disk/files.ts';
+import { refuseBrokenIteration } from './isolation/broken-iteration.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
 import { log } from './log.ts';
@@ -128,6 +129,7 @@ export class Termination {
 
   /** Handles an uncaught error. `promise` is the rejected promise, or null for an exception. */
   fail(process: SimulatedProcess, error: unknown, promise: unknown): void {
+    refuseBrokenIteration();
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
     this.handled = { error, at: this.kernel.now, lastLog: currentProgramOrNull()?.lastLog ?? '' };
@@ -347,7 +349,10 @@ function unhandledRejectionError(reason: unknown): Error {
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise which ' +
     `was not handled with .catch(). The promise rejected with the reason "${reasonText}".`;
-  return Object.assign(new Error(message), { code: 'ERR_UNHANDLED_REJECTION' });
+  return Object.assign(new Error(message), {
+    code: 'ERR_UNHANDLED_REJECTION',
+    name: 'UnhandledPromiseRejection',
+  });
 }
 
 function summarizeError(error: unknown): EndNote['error'] {

@@ -34,7 +34,10 @@ const USES: Record<keyof typeof REFUSED_OPTIONS, readonly [option: string, code:
   'dns.Resolver': ['maxTimeout', "new (require('dns').Resolver)({ maxTimeout: 5 })"],
   'fs.watch': ['ignore', "require('fs').watch('.', { ignore: '*.log' })"],
   'http.Agent': ['proxyEnv', "new (require('http').Agent)({ proxyEnv: { HTTP_PROXY: 'http://proxy' } })"],
-  http2: ['maxSettings', "require('http2').connect('http://localhost', { maxSettings: 5 })"],
+  http2: [
+    'maxSettings',
+    "require('http2').performServerHandshake(require('stream').duplexPair()[0], { maxSettings: 5 })",
+  ],
   'net.Socket': ['fd', "new (require('net').Socket)({ fd: 3 })"],
   'perf_hooks.monitorEventLoopDelay': [
     'samplePerIteration',
@@ -79,6 +82,9 @@ it.each([
   ],
   [`${PACKAGE_ON_DISK}; require('made')`, 'the field exports of made'],
   ["require('child_process').fork('child.js', { execArgv: ['-r', './app.js'] })", 'the option -r of node'],
+  ['delete Array.prototype[Symbol.iterator]', 'arrays without their iterator'],
+  ["delete Array.prototype[Symbol.iterator]; throw new Error('late')", 'arrays without their iterator'],
+  ["require('node:test')('a test', () => {})", 'node:test'],
   ["require('fs').writeFileSync('/dev/null', '')", '/dev/null'],
   ["require('fs').readFileSync('/proc/meminfo')", 'the special file /proc/meminfo'],
 ])('refuses %s', async (code, message) => {

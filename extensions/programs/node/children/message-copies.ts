@@ -18,19 +18,19 @@ function isPort(value: unknown): value is MessagePort {
   return typeof value === 'object' && value !== null && simulatedPorts.has(value);
 }
 
-const notIterable = (name: string): TypeError =>
-  withCode(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
+/** The items of an iterable object. @throws Node's error for anything else */
+function itemsOf(given: unknown, name: string): readonly unknown[] {
+  if (typeof given === 'object' && given !== null && Symbol.iterator in given)
+    return [...(given as Iterable<unknown>)];
+  throw withCode(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
+}
 
 /** Parses a transfer list that is given as an iterable or as `{ transfer }`. @throws if it is neither */
 export function transferListOf(given: unknown): readonly unknown[] {
   if (given === undefined || given === null) return [];
-  if (typeof given !== 'object') throw notIterable('transferList');
-  if (Symbol.iterator in given) return [...(given as Iterable<unknown>)];
-  const { transfer } = given as { readonly transfer?: unknown };
-  if (transfer === undefined) return [];
-  if (typeof transfer !== 'object' || transfer === null || !(Symbol.iterator in transfer))
-    throw notIterable('options.transfer');
-  return [...(transfer as Iterable<unknown>)];
+  if (typeof given !== 'object' || Symbol.iterator in given) return itemsOf(given, 'transferList');
+  const { transfer = [] } = given as { readonly transfer?: unknown };
+  return itemsOf(transfer, 'options.transfer');
 }
 
 const dataCloneError = (why: string): DOMException => new DOMException(why, 'DataCloneError');

@@ -2,6 +2,7 @@ import { inspect } from 'node:util';
 import { MessagePort as RealPort } from 'node:worker_threads';
 import { notify } from '../../os/processes/notify.ts';
 import { currentProgramOrNull, program } from '../../runtime/current.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { withCode } from '../internal/argument-errors.ts';
@@ -38,6 +39,14 @@ class MessagePortCloseEvent extends Event {
 
 /** A marker that is queued after the last message when the other end of the channel has closed. */
 const CLOSED = Symbol('closed');
+
+/** The open ends that a program owns. */
+const ownEnds = new ProgramLocal(() => new Set<ChannelEnd>());
+
+/** Closes the channels of a thread that has exited, for their other ends. */
+export function closePortsOf(thread: RunningProgram): void {
+  for (const end of ownEnds.get(thread)) end.other?.push(CLOSED);
+}
 
 /** One end of a channel. Each thread to which it is transferred gets a new port object for it. */
 class ChannelEnd {
@@ -81,6 +90,7 @@ class ChannelEnd {
     const { port, owner } = this;
     this.port = null;
     this.other = null;
+    ownEnds.get(owner).delete(this);
     this.unref();
     const last = owner.kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => true,
@@ -169,6 +179,7 @@ export class MessagePort extends NodeEventTarget {
     const [one, two] = [new ChannelEnd(), new ChannelEnd()];
     one.other = two;
     two.other = one;
+    ownEnds.get().add(one).add(two);
     return [new MessagePort(one), new MessagePort(two)];
   }
 
@@ -183,7 +194,14 @@ export class MessagePort extends NodeEventTarget {
     const list = transferListOf(transfer);
     const other = this.isOpen ? this.#end?.other : null;
     if (!other) return undefined;
-    other.push(cloneMessage(value, list, other.owner, this));
+    const isLost = list.includes(other.port);
+    const message = cloneMessage(value, list, other.owner, this);
+    if (isLost) {
+      program().process.emitWarning(
+        'The target port was posted to itself, and the communication channel was lost',
+      );
+      for (const port of message.ports) port.close();
+    } else other.push(message);
     return true;
   }
 
@@ -225,6 +243,8 @@ export class MessagePort extends NodeEventTarget {
     const end = this.#end as ChannelEnd;
     const wasReferenced = this.hasRef();
     end.unref();
+    ownEnds.get(end.owner).delete(end);
+    ownEnds.get(owner).add(end);
     end.owner = owner;
     if (wasReferenced) end.ref();
   }

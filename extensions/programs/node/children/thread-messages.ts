@@ -6,13 +6,18 @@ import { expectNumber, withCode } from '../internal/argument-errors.ts';
 import { setTimeout } from '../timers/timers.ts';
 import { cloneMessage } from './message-copies.ts';
 
-/** A thread's id, and the running threads of its process by their ids. */
-const threads = new ProgramLocal((main) => ({ id: 0, all: new Map([[0, main]]) }));
+/** A thread's id, the time from which it receives messages, and the running threads of its process by their ids. */
+const threads = new ProgramLocal((main) => ({ id: 0, startsAt: 0, all: new Map([[0, main]]) }));
 
 /** Makes a new thread reachable by its id until it exits. */
-export function registerThread(parent: RunningProgram, thread: RunningProgram, id: number): void {
+export function registerThread(
+  parent: RunningProgram,
+  thread: RunningProgram,
+  id: number,
+  startsAt: number,
+): void {
   const { all } = threads.get(parent);
-  threads.set({ id, all: all.set(id, thread) }, thread);
+  threads.set({ id, startsAt, all: all.set(id, thread) }, thread);
   thread.termination.atEnd.add(() => all.delete(id));
 }
 
@@ -49,9 +54,14 @@ export function postMessageToThread(id: number, value: unknown, ...given: unknow
     const { data, ports } = cloneMessage(value, transfer as unknown[], receiver);
     for (const port of ports) port.moveTo(receiver);
     if (timeout !== undefined) setTimeout(() => reject(errorOf('TIMEOUT')), timeout).unref();
-    notify(receiver, () => {
+    const receive = (): void => {
       const failure = deliver(receiver, data, own.id);
       notify(sender, () => (failure === null ? resolve() : reject(errorOf(failure))));
-    });
+    };
+    notify(
+      receiver,
+      () => notify(receiver, receive),
+      Math.max(0, threads.get(receiver).startsAt - sender.kernel.now),
+    );
   });
 }

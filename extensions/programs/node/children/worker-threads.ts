@@ -14,7 +14,7 @@ import { BroadcastChannel } from './broadcast-channel.ts';
 import { createStdinPipe } from './child-input.ts';
 import { pathOf } from '../fs/arguments.ts';
 import { cloneMessage } from './message-copies.ts';
-import { MessageChannel, MessagePort } from './message-ports.ts';
+import { MessageChannel, MessagePort, closePortsOf } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { locks, shareLocks } from './locks.ts';
 import { postMessageToThread, registerThread } from './thread-messages.ts';
@@ -204,7 +204,6 @@ export class Worker extends EventEmitter {
           ...(env === SHARE_ENV && { env: parent.process.env }),
         });
         input?.giveTo(started.process);
-        registerThread(parent, started, this.#threadId);
         shareLocks(parent, started, this.#threadId);
         ownThread.set(
           {
@@ -222,12 +221,14 @@ export class Worker extends EventEmitter {
         });
       },
       onExit: ({ exitCode, thrown }) => {
+        closePortsOf(this.#thread);
         // The error is emitted before the `exit` event.
         notify(parent, () => this.#onExit(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
       onMainExit: () => this.onParentExit(),
     });
+    registerThread(parent, this.#thread, this.#threadId, kernel.now + START_MICROS);
     // Uncaptured output is discarded.
     if (!stdout) streams.stdout.resume();
     if (!stderr) streams.stderr.resume();
@@ -261,6 +262,8 @@ export class Worker extends EventEmitter {
 
   /** Called at the end of each step once the node's main program has exited, so possibly more than once. */
   protected onParentExit(): void {
+    // The parent has no event loop left in which to hear of it.
+    this.removeAllListeners('exit');
     this.#thread.termination.stop(TERMINATED);
   }
 
@@ -334,6 +337,8 @@ export function workerThreadsModule(): object {
     markAsUntransferable: real.markAsUntransferable,
     moveMessagePortToContext(port: unknown) {
       expectPort(port);
+      if (port instanceof MessagePort && !port.isOpen)
+        throw withCode(new Error('Cannot send data on closed MessagePort'), 'ERR_CLOSED_MESSAGE_PORT');
       return port;
     },
     parentPort: thread?.parentPort ?? null,

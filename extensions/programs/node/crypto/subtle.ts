@@ -29,7 +29,7 @@ let last: Promise<unknown> | null = null;
 /** Snapshots an argument: the program may change it while the operation is queued. */
 function snapshotArgument(value: unknown): unknown {
   if (value instanceof ArrayBuffer) return value.slice(0);
-  if (ArrayBuffer.isView(value)) return structuredClone(value);
+  if (ArrayBuffer.isView(value)) return value.buffer.byteLength === 0 ? value : structuredClone(value);
   const isPlain =
     typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
   return isPlain

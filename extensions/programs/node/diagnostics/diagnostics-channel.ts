@@ -2,6 +2,7 @@ import real from 'node:diagnostics_channel';
 import type { ChannelListener } from 'node:diagnostics_channel';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
+import { reportUnsimulated } from '../unsupported/unsupported.ts';
 
 /** The part of a diagnostics channel's interface that the simulator uses. */
 interface Channel {
@@ -13,7 +14,9 @@ interface Channel {
 
 /** Channels to which Node itself publishes. */
 const BUILT_IN_CHANNELS =
-  /^(?:(?:tracing:)?(?:http|net|udp|undici|fetch)[.:]|(?:child_process|worker_threads)$)/;
+  /^(?:(?:tracing:)?(?:console|http2?|net|udp|undici|fetch)[.:]|(?:child_process|worker_threads)$)/;
+/** Matches the channels to which Node publishes, and the simulation does not. */
+const SILENT_CHANNELS = /^(?:locks\.request\.|tracing:(?:child_process\.spawn|module\.import):)/;
 const RealChannel: unknown = real.Channel;
 const OwnChannel = RealChannel as new (name: string | symbol) => Channel;
 
@@ -60,10 +63,21 @@ export function usesChannels(): boolean {
   return ownChannels.get().size > 0;
 }
 
+/** Runs an action, and traces it on the current program's tracing channel of this name, if it has that. */
+export function traceSync<R>(name: string, context: object, action: () => R): R {
+  const channels = ownChannels.get();
+  if (channels.size === 0 || !TRACING_EVENTS.some((event) => channels.has(`tracing:${name}:${event}`)))
+    return action();
+  return (diagnosticsChannelModule() as typeof real).tracingChannel(name).traceSync(action, context);
+}
+
 /** Creates the simulated `node:diagnostics_channel`. Its channels are private to one start of a program. */
 export function diagnosticsChannelModule(): object {
   const channels = ownChannels.get();
   const createChannel = (name: string | symbol): Channel => {
+    const [silent] = SILENT_CHANNELS.exec(String(name)) ?? [];
+    if (silent !== undefined)
+      reportUnsimulated(`the diagnostics channels ${silent}*`, 'Their subscribers get no messages.');
     // Subscribe first: the program's new channel replaces Node's in the registry.
     if (BUILT_IN_CHANNELS.test(String(name)))
       subscribeTo(name, (message) => {

@@ -15,6 +15,13 @@ interface DomainStack {
 
 const domainStack = new AsyncLocalStorage<DomainStack | undefined>();
 
+/** The entered domains, with the active one last. */
+function enteredDomains(): readonly Domain[] {
+  const domains = [];
+  for (let at = domainStack.getStore(); at !== undefined; at = at.outer) domains.unshift(at.domain);
+  return domains;
+}
+
 /** Maps each thrown error to the domain in which it was thrown. */
 const thrownIn = new WeakMap<object, Domain>();
 
@@ -166,5 +173,8 @@ export function domainModule(): object {
   const active = { get: () => domainStack.getStore()?.domain, enumerable: true, configurable: true };
   Object.defineProperty(own.process, 'domain', active);
   const create = (): Domain => new Domain();
-  return Object.defineProperty({ Domain, create, createDomain: create }, 'active', active);
+  return Object.defineProperties(
+    { Domain, create, createDomain: create },
+    { active, _stack: { get: enteredDomains } },
+  );
 }

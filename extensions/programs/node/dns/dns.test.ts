@@ -50,14 +50,10 @@ it('names the node and the service of an address, if there are any', () =>
       ['10.0.0.2', 443, 'db', 'https'],
       ['::ffff:127.0.10.20', 9, 'localhost', '9'],
       ['::ffff:10.0.0.2', 9, 'db', '9'],
-      ...['10.0.0.0', '110.0.0.2', `10.0.0.${program().kernel.nodes.length + 1}`].map((each) => [
-        each,
-        9,
-        each,
-        '9',
-      ]),
     ])
       expect(await resultOf(lookupService, address, port)).toEqual([null, ...names]);
+    for (const address of ['10.0.0.0', '110.0.0.2', `10.0.0.${program().kernel.nodes.length + 1}`])
+      expect(await resultOf(lookupService, address, 9)).toMatchObject([{ code: 'ENOTFOUND' }]);
     expect(() => void Reflect.apply(promises.lookupService, null, ['127.0.0.1'])).toThrow(
       'must be specified',
     );

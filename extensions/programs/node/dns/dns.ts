@@ -95,13 +95,19 @@ function expectService(...given: unknown[]): void {
   }
 }
 
+function namelessError(hostname: string): Error {
+  const details = { errno: -3008, code: 'ENOTFOUND', syscall: 'getnameinfo', hostname };
+  return Object.assign(new Error(`getnameinfo ENOTFOUND ${hostname}`), details);
+}
+
 /** Implements `dns.lookupService` for the addresses of simulated nodes. */
 function lookupService(...given: unknown[]): void {
   const [address, port, done] = given;
   if (given.length !== 3 || typeof done !== 'function') (real.lookupService as Call)(...given);
   expectService(address, port);
-  const { hostname, service } = serviceOf(program().kernel, String(address), Number(port));
-  process.nextTick(done as Done, null, hostname, service);
+  const found = serviceOf(program().kernel, String(address), Number(port));
+  if (found === null) process.nextTick(done as Done, namelessError(String(address)));
+  else process.nextTick(done as Done, null, found.hostname, found.service);
 }
 
 /** Implements `dns.promises.lookupService` for the addresses of simulated nodes. */
@@ -109,7 +115,8 @@ function promisedLookupService(...given: unknown[]): Promise<object> {
   if (given.length !== 2) (real.promises.lookupService as Call)(...given);
   const [address, port] = given;
   expectService(address, port);
-  return Promise.resolve(serviceOf(program().kernel, String(address), Number(port)));
+  const found = serviceOf(program().kernel, String(address), Number(port));
+  return found === null ? Promise.reject(namelessError(String(address))) : Promise.resolve(found);
 }
 
 Object.defineProperty(lookup, promisify.custom, { value: promisedLookup });

@@ -58,10 +58,10 @@ export function serviceOf(
   kernel: Kernel,
   address: string,
   port: number,
-): { hostname: string; service: string } {
+): { hostname: string; service: string } | null {
   const node = nodeOf(kernel, address);
   const hostname = node !== null && boundHostOf(address) !== PUBLIC ? 'localhost' : kernel.nodes[node ?? -1];
-  return { hostname: hostname ?? address, service: SERVICES[port] ?? String(port) };
+  return hostname === undefined ? null : { hostname, service: SERVICES[port] ?? String(port) };
 }
 
 const INVALID = -22;

@@ -1,4 +1,6 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path/posix';
+import { posix } from 'node:path';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 import { osConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { Inode } from '../../os/disk/volume.ts';
@@ -25,6 +27,8 @@ type Filter = (from: string, to: string) => unknown;
 type Options = typeof DEFAULT_OPTIONS & {
   readonly filter?: Filter;
   readonly mode?: unknown;
+  /** Only the asynchronous functions apply `errorOnExist` to folders. */
+  readonly isAsync?: boolean;
 };
 
 function copyOptionsOf(given: unknown): Options {
@@ -89,8 +93,8 @@ function expectCopyable(from: string, source: Inode, to: string, existing: Inode
           to,
           `cannot overwrite directory ${to} with non-directory ${from}`,
         );
-  const { files } = program();
-  if (isFolder && isWithin(files.absolutePath(from), files.absolutePath(to)))
+  const parents = isFolder ? ancestorsOf(dirname(program().files.absolutePath(to)), posix) : [];
+  if (parents.some((folder) => findOrNull('stat', folder, 'target') === source))
     throw copyError('ERR_FS_CP_EINVAL', 'EINVAL', to, `cannot copy ${from} to a subdirectory of self ${to}`);
 }
 
@@ -117,6 +121,8 @@ function* copyEntries(
     if (!options.recursive)
       throw copyError('ERR_FS_EISDIR', 'EISDIR', from, `${from} is a directory (not copied)`);
     if (existing === null) files.makeFolder(to, 0o777);
+    else if (options.isAsync && options.errorOnExist && !options.force)
+      throw copyError('ERR_FS_CP_EEXIST', 'EEXIST', to, `${to} already exists`);
     for (const [name] of files.entriesOf(from)) yield* copyEntries(join(from, name), join(to, name), options);
     if (existing === null) changeMode(to, files.find('chmod', to), source.mode);
   }
@@ -144,7 +150,7 @@ function copyLink(from: string, to: string, existing: Inode | null, { verbatimSy
   const target = targetOf(from, verbatimSymlinks);
   if (existing?.kind === 'link') {
     const old = targetOf(to);
-    if (isWithin(target, old))
+    if (findOrNull('stat', from, 'target')?.kind === 'folder' && isWithin(target, old))
       throw copyError(
         'ERR_FS_CP_EINVAL',
         'EINVAL',
@@ -170,8 +176,11 @@ export function expectCopy(...given: Given): void {
   prepareCopy(given);
 }
 
-function prepareCopy([source, target, given]: Given): readonly [ReturnType<typeof copyEntries>, Filter] {
-  const options = copyOptionsOf(given);
+function prepareCopy(
+  [source, target, given]: Given,
+  isAsync = false,
+): readonly [ReturnType<typeof copyEntries>, Filter] {
+  const options = { ...copyOptionsOf(given), isAsync };
   const [from, to] = [pathOf(source, 'src'), pathOf(target, 'dest')];
   return [copyEntries(from, to, options), options.filter ?? ((): boolean => true)];
 }
@@ -194,7 +203,7 @@ export function copySync(...given: Given): void {
 
 /** Implements `fs.promises.cp`. Other operations may interleave between the copied entries. */
 export async function copy(...given: Given): Promise<void> {
-  const [steps, filter] = prepareCopy(given);
+  const [steps, filter] = prepareCopy(given, true);
   for (let step = steps.next(); step.done !== true;) {
     const isWanted = Boolean(await filter(...step.value));
     step = await callAsync(markAsChange(given[1], () => steps.next(isWanted)));

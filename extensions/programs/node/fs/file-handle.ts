@@ -3,6 +3,8 @@ import { createInterface } from 'node:readline';
 import type { Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
+import type { ReadableByteStreamController } from 'node:stream/web';
+import { program } from '../../runtime/current.ts';
 import { withCode, expectObject } from '../internal/argument-errors.ts';
 import { optionsOf } from './arguments.ts';
 import { calls } from './calls.ts';
@@ -181,19 +183,36 @@ export class FileHandle extends EventEmitter {
   }
 
   /** Streams the file in chunks. */
-  readableWebStream({ autoClose = false } = {}): ReadableStream {
+  readableWebStream({ autoClose = false, type = 'bytes' } = {}): ReadableStream {
     const problem =
       this.fd < 0 ? 'closed' : this.closing !== null ? 'closing' : this.isLocked ? 'locked' : null;
     if (problem !== null)
       throw withCode(new Error(`Invalid state: The FileHandle is ${problem}`), 'ERR_INVALID_STATE');
     this.isLocked = true;
+    if (type !== 'bytes')
+      program().process.emitWarning(
+        'A non-"bytes" options.type has no effect. A byte-oriented steam is always created.',
+        'ExperimentalWarning',
+      );
+    let isOver = false;
+    const finish = (controller: ReadableByteStreamController): void => {
+      if (isOver) return;
+      isOver = true;
+      controller.close();
+      controller.byobRequest?.respond(0);
+    };
     return new ReadableStream({
       type: 'bytes',
+      start: (controller) => void this.once('close', () => finish(controller)),
       pull: async (controller) => {
         const { bytesRead, buffer } = await this.read();
         if (bytesRead === 0 && autoClose) await this.close();
-        if (bytesRead === 0) controller.close();
-        else controller.enqueue(new Uint8Array(buffer.subarray(0, bytesRead)));
+        if (bytesRead === 0) finish(controller);
+        else if (!isOver) controller.enqueue(new Uint8Array(buffer.subarray(0, bytesRead)));
+      },
+      cancel: async () => {
+        isOver = true;
+        if (autoClose) await this.close();
       },
     });
   }

@@ -2,10 +2,10 @@ import { program } from '../../runtime/current.ts';
 import { captureStack } from '../../runtime/origins.ts';
 import { reportUnsimulated } from '../unsupported/unsupported.ts';
 
-const KERNEL_FILE = /^\/(?:proc|sys)(?:\/|$)/;
+const KERNEL_FILE = /^\/(?:proc|sys)(?:\/|$)|^\/usr\/bin\/node$/;
 
 /**
- * Reports that the project's own code uses a path of `/proc` or `/sys`, which the simulated machine lacks. A package does
+ * Reports that the project's own code uses a path of `/proc` or `/sys`, or Node's executable, which the simulated machine lacks. A package does
  * without, as it must on macOS.
  */
 export function reportKernelFile(target: unknown): void {

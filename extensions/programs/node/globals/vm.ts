@@ -32,19 +32,24 @@ const LOCALE_VARIABLES = [
 function createContext(given?: unknown, options?: object): Context {
   if (typeof given === 'object' && given !== null && real.isContext(given)) return given;
   const own = PROGRAM_GLOBALS.filter((name) => Object.hasOwn(Object(given) as object, name));
+  // Without code generation, the context's own version refuses all work.
+  if ((options as real.CreateContextOptions | undefined)?.codeGeneration?.wasm === false)
+    own.push('WebAssembly');
   const context = (real.createContext as (...values: unknown[]) => Context)(
     given === undefined ? {} : given,
     options,
   );
   const scope = program().global;
   const global = real.runInContext('globalThis', context) as object;
-  for (const name of PROGRAM_GLOBALS)
-    if (name in scope && !own.includes(name))
-      Object.defineProperty(global, name, {
-        value: Reflect.get(scope, name) as unknown,
-        writable: true,
-        configurable: true,
-      });
+  for (const name of PROGRAM_GLOBALS) {
+    if (!(name in scope) || own.includes(name)) continue;
+    const value: unknown = Reflect.get(scope, name);
+    // An assignment reaches both the context's global and the program's object, which must not get new keys.
+    Reflect.set(global, name, value);
+    Reflect.deleteProperty(context, name);
+    if (Reflect.get(global, name) !== value)
+      Object.defineProperty(global, name, { value, writable: true, configurable: true });
+  }
   const prepare = real.compileFunction(LOCALE_DEPENDENT, ['given', 'own'], { parsingContext: context });
   Reflect.apply(prepare, undefined, [LOCALE_VARIABLES, { Number, BigInt, String }]);
   return context;

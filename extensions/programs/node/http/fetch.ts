@@ -225,20 +225,23 @@ function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise
       reject(reason);
       connection?.close();
     };
+    const bytes = serializeRequest(published === null ? sent : { ...sent, headers: published.allHeaders() });
     const connection = fetchPool.get().send(url, {
       method,
-      bytes: serializeRequest(published === null ? sent : { ...sent, headers: published.allHeaders() }),
+      bytes,
+      connecting: () => published?.connecting(),
+      sent: (peer) => published?.sent(bytes, peer),
       onResponse(begun) {
         response = begun;
         published?.responded(begun);
         resolve(begun);
       },
       failed(error) {
-        published?.ended(error);
+        published?.failed(error);
         reject(fetchError(error));
       },
-      ended() {
-        if (response !== null) published?.ended(response.body.error);
+      ended(trailers) {
+        if (response !== null) published?.ended(response.body.error, trailers);
         signal?.removeEventListener('abort', abort);
         if (response !== null)
           recordFetchTiming(url.href, start, { bytes: response.body.bytes, status: response.status });

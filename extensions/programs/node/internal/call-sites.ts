@@ -31,15 +31,17 @@ const MAX_FRAMES = 200;
 export function getCallSites(given?: unknown): object[] {
   const count = given === undefined || typeof given === 'object' ? 10 : given;
   expectInteger('frameCount', count, 1, MAX_FRAMES);
-  const { sourceLocations } = program();
+  const { sourceLocations, loader } = program();
   const sites = framesOutside(getCallSites, MAX_FRAMES).flatMap((frame) => {
     const location = sourceLocations?.machineLocation(
       frame.getFileName() ?? '',
       frame.getLineNumber() ?? 0,
       frame.getColumnNumber() ?? 0,
     );
-    const [, scriptName, line, column] = /^(.*):(\d+):(\d+)$/.exec(location ?? '') ?? [];
-    if (scriptName === undefined) return [];
+    const [, url, line, column] = /^(.*):(\d+):(\d+)$/.exec(location ?? '') ?? [];
+    if (url === undefined) return [];
+    const path = url.replace(/^file:\/\//, '');
+    const scriptName = loader?.project.compiledAt(path)?.format === 'module' ? url : path;
     const position = { lineNumber: Number(line), column: Number(column), columnNumber: Number(column) };
     return [{ functionName: frame.getFunctionName() ?? '', scriptId: '0', scriptName, ...position }];
   });

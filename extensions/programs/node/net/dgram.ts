@@ -1,5 +1,6 @@
 import real from 'node:dgram';
 import { lookup } from '../dns/dns.ts';
+import { patchedFunction } from '../internal/replaced-functions.ts';
 import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { UdpHandle } from './udp-handle.ts';
 
@@ -17,11 +18,13 @@ function findSymbol(owner: object, description: string): symbol | undefined {
   return Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
 }
 
+const patchedLookup: typeof lookup = (...given) => patchedFunction('dns', 'lookup', lookup)(...given);
+
 /** Simulates `dgram.Socket` by running Node's own class on a simulated UDP handle. */
 export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
   constructor(given: unknown, listener?: unknown) {
     const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
-    super(options.lookup === undefined ? { ...options, lookup } : options, listener);
+    super(options.lookup === undefined ? { ...options, lookup: patchedLookup } : options, listener);
     const state = Reflect.get(this, findSymbol(this, 'state symbol') ?? '') as State;
     // The real async id would differ between runs.
     Reflect.set(this, findSymbol(this, 'async_id_symbol') ?? '', 1);

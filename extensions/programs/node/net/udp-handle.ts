@@ -73,7 +73,9 @@ export class UdpHandle {
   #mayBroadcast = false;
   readonly #inOwnContext = captureContext('UDPWRAP');
 
-  bind(address: string, port: unknown, flags = 0): number {
+  bind(address: string, given: unknown, flags = 0): number {
+    // Node passes on whatever `bind` has got first, which may be its callback.
+    const port = Number(given) || 0;
     if (this.#local !== null) return UV_EINVAL;
     if (!isOwnAddress(address) && !isGroup(address)) return UV_EADDRNOTAVAIL;
     const binding = {
@@ -83,9 +85,9 @@ export class UdpHandle {
     };
     const receive = (from: NodeIndex, message: Datagram): void =>
       this.#inOwnContext(() => this.#receive(from, message));
-    const chosen = this.#owner.kernel.ports.listenForDatagrams(Number(port), receive, binding);
+    const chosen = this.#owner.kernel.ports.listenForDatagrams(port, receive, binding);
     if (chosen === null) {
-      refuseSharing({ ...binding, port: Number(port) }, 'udp');
+      refuseSharing({ ...binding, port }, 'udp');
       return UV_EADDRINUSE;
     }
     this.#local = { address, port: chosen };
@@ -107,10 +109,12 @@ export class UdpHandle {
    * is a callback. Returns the number of bytes sent plus one, which is how Node recognizes a synchronous
    * send, or a negative error number.
    */
-  send(_request: unknown, parts: readonly Uint8Array[], _count: number, ...given: unknown[]): number {
+  send(_request: unknown, parts: readonly ArrayBufferView[], _count: number, ...given: unknown[]): number {
     const [port, address] = given;
     const to = given.length > 1 ? { port: Number(port), address: String(address) } : this.#remote;
-    const message = Buffer.concat(parts);
+    const message = Buffer.concat(
+      parts.map((part) => new Uint8Array(part.buffer, part.byteOffset, part.byteLength)),
+    );
     if (message.length > MAX_BYTES) return UV_EMSGSIZE;
     const { kernel } = this.#owner;
     const data = message.toString('latin1');

@@ -1,5 +1,6 @@
 import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
+import { invalidValue } from '../internal/argument-errors.ts';
 
 const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = fsConstants;
 const [PERMISSIONS, READABLE, WRITABLE] = [0o777, 0o444, 0o222];
@@ -47,9 +48,16 @@ export function createSocketFile(
   path: string,
   access: Partial<Record<'readableAll' | 'writableAll', boolean>>,
 ): Error | null {
-  if (path.startsWith('\0')) return null;
-  const { files } = program();
   const { readableAll = false, writableAll = false } = access;
+  if (path.startsWith('\0')) {
+    if (!readableAll && !writableAll) return null;
+    throw invalidValue(
+      'options',
+      access,
+      'can not set readableAll or writableAllt to true when path is abstract unix socket',
+    );
+  }
+  const { files } = program();
   // Node applies these permissions afterwards, regardless of the umask. They replace the others.
   const added = (readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0);
   const kept = added === 0 ? PERMISSIONS & ~files.umask : 0;

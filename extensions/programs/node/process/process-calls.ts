@@ -13,6 +13,8 @@ import {
   toSignalName,
 } from '../../runtime/signals.ts';
 import { parseFileMode, pathOf } from '../fs/arguments.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
+import { findOrNull } from '../fs/lookup.ts';
 import { sync } from '../fs/sync.ts';
 import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
 import { withDetailsOf } from '../internal/function-details.ts';
@@ -97,6 +99,20 @@ function dlopen(module: { exports: unknown }, filename: string): void {
     realPath: loader?.realPath(path) ?? null,
     importers: loader?.importers() ?? [],
   });
+}
+
+/** The working directory that `cwd` has last found. Node asks the system again only after `chdir`. */
+const knownDirectory = new ProgramLocal(() => '/');
+
+function cwd(): string {
+  const { directory } = program().files;
+  if (knownDirectory.get() !== directory && findOrNull('stat', directory, 'target') === null) {
+    const message =
+      'ENOENT: process.cwd failed with error no such file or directory, the current working directory was likely removed without changing the working directory, uv_cwd';
+    throw Object.assign(new Error(message), { errno: -2, code: 'ENOENT', syscall: 'uv_cwd' });
+  }
+  knownDirectory.set(directory);
+  return directory;
 }
 
 function chdir(directory: unknown): void {
@@ -215,7 +231,7 @@ export const processCalls = withDetailsOf(process, {
   availableMemory: (): number => 2 ** 30,
   chdir,
   constrainedMemory: (): number => 2 ** 31,
-  cwd: (): string => program().files.directory,
+  cwd,
   dlopen,
   emitWarning,
   _getActiveHandles: getActiveHandles,

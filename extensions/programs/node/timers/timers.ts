@@ -56,7 +56,7 @@ export class Timeout {
     if (typeof callback !== 'function') throw invalidCallback(callback);
     const ms = (delay as number) * 1;
     this._idleTimeout = ms >= 1 && ms <= TIMEOUT_MAX_MS ? ms : 1;
-    if (ms > TIMEOUT_MAX_MS) warnOfOverflow(ms);
+    if (!(ms >= 0 && ms <= TIMEOUT_MAX_MS) && delay !== undefined) warnOfDelay(ms);
     this._onTimeout = bindToContext(callback, 'Timeout', repeats, this);
     this._timerArgs = values.length === 0 ? undefined : values;
     this._repeat = repeats ? this._idleTimeout : null;
@@ -181,9 +181,20 @@ export class Timeout {
   }
 }
 
-function warnOfOverflow(ms: number): void {
-  const message = `${ms} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
-  program().process.emitWarning(message, 'TimeoutOverflowWarning');
+/** The types of warning about a delay that a program has got. */
+const delayWarnings = new ProgramLocal(() => new Set<string>());
+
+/** Warns of a delay that was replaced. Node repeats only the warning of an overflow. */
+function warnOfDelay(ms: number): void {
+  const [type, problem] =
+    ms > 0
+      ? ['Overflow', 'does not fit into a 32-bit signed integer']
+      : ms < 0
+        ? ['Negative', 'is a negative number']
+        : ['NaN', 'is not a number'];
+  if (delayWarnings.get().has(type)) return;
+  if (type !== 'Overflow') delayWarnings.get().add(type);
+  program().process.emitWarning(`${ms} ${problem}.\nTimeout duration was set to 1.`, `Timeout${type}Warning`);
 }
 
 /** Classes with Node's names, for `inspect`. */

@@ -1,6 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
 import { log } from '../../runtime/log.ts';
+import { invalidType, withCode } from '../internal/argument-errors.ts';
 import { sync } from '../fs/sync.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { parsePemCertificates } from './certificate-chain.ts';
@@ -22,8 +23,20 @@ export function machineAuthorities(): readonly X509Certificate[] {
   return found;
 }
 
-/** Replaces the current program's default CA certificates, for `tls.setDefaultCACertificates`. */
-export function setDefaultAuthorities(authorities: readonly X509Certificate[]): void {
+/** Implements `tls.setDefaultCACertificates`, which replaces the current program's default CA certificates. */
+export function setDefaultAuthorities(given: unknown): void {
+  if (!Array.isArray(given)) throw invalidType('certs', 'an instance of Array', given);
+  const authorities = given.flatMap((each: unknown, at) => {
+    if (typeof each === 'string') return parsePemCertificates(each);
+    if (!ArrayBuffer.isView(each))
+      throw invalidType(`certs[${at}]`, 'of type string or an instance of ArrayBufferView', each);
+    return parsePemCertificates(new TextDecoder().decode(each as Uint8Array));
+  });
+  if (given.length > 0 && authorities.length === 0)
+    throw withCode(
+      new Error('No valid certificates found in the provided array'),
+      'ERR_CRYPTO_OPERATION_FAILED',
+    );
   trusted.set(program(), authorities);
 }
 

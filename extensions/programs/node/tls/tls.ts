@@ -7,7 +7,7 @@ import { machineAuthorities, setDefaultAuthorities } from './authorities.ts';
 import { defaultProperties, defaults } from './defaults.ts';
 import { connResetError } from './errors.ts';
 import { convertALPNProtocols } from './protocol-names.ts';
-import { SecureContext, createSecureContext, parseCertificateOption } from './secure-context.ts';
+import { SecureContext, createSecureContext } from './secure-context.ts';
 import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 import {
   withCode,
@@ -199,8 +199,7 @@ const supportedExports = {
     return type === 'system' ? [] : tls.getCACertificates(type as 'bundled');
   },
   getCiphers: tls.getCiphers,
-  setDefaultCACertificates: (certificates: unknown) =>
-    setDefaultAuthorities(parseCertificateOption(certificates)),
+  setDefaultCACertificates: setDefaultAuthorities,
 };
 
 /** The exports of the simulated `node:tls`. */

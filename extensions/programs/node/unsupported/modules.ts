@@ -5,6 +5,8 @@ interface UnsupportedModule {
   readonly hint: string;
   /** Exports that still work, because libraries use them while loading. */
   readonly kept?: () => object;
+  /** Whether the module itself is a function. */
+  readonly isCallable?: true;
   /** The export names, where loading the real module has side effects. */
   readonly names?: readonly string[];
 }
@@ -21,6 +23,7 @@ const UNSUPPORTED: Readonly<Record<string, UnsupportedModule>> = {
   sea: { hint: 'Start the program from its files.', kept: () => ({ isSea: () => false }) },
   test: {
     hint: TEST_HINT,
+    isCallable: true,
     names: ['test', 'it', 'describe', 'suite', 'before', 'after', 'beforeEach', 'afterEach', 'run'],
   },
   trace_events: { hint: 'Use the trace of the run: --trace.', names: ['createTracing'] },
@@ -39,9 +42,12 @@ const DEFAULT_HINT = 'Use one of the modules that docs/reference/node-api.md lis
  * of this name.
  */
 export function unsupportedModule(name: string): object | null {
-  const { hint, kept, names } = UNSUPPORTED[name] ?? { hint: DEFAULT_HINT };
+  const { hint, kept, names, isCallable } = UNSUPPORTED[name] ?? { hint: DEFAULT_HINT };
   if (names !== undefined)
-    return Object.fromEntries(names.map((each) => [each, unsupportedFunction(`${name}.${each}`, hint)]));
+    return Object.assign(
+      isCallable ? unsupportedFunction(`node:${name}`, hint) : {},
+      Object.fromEntries(names.map((each) => [each, unsupportedFunction(`${name}.${each}`, hint)])),
+    );
   const real = process.getBuiltinModule(`node:${name}`);
   return real === undefined ? null : withUnsupportedStubs(name, real, hint, kept?.());
 }

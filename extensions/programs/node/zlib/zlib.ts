@@ -16,6 +16,7 @@ interface Handle {
   write: Call;
   writeSync: Call;
   close: Call;
+  reset: Call;
   onerror: Call;
 }
 
@@ -26,8 +27,13 @@ let areHandlesPatched = false;
 /** Makes a handle do its work in the program's next event loop iteration. `onWritten` is Node's completion callback. */
 function workInTurns(handle: Handle, onWritten: Call): void {
   const inZlibContext = captureContext('ZLIB');
-  const { close } = handle;
+  const { close, reset } = handle;
   let isClosed = false;
+  let isWriting = false;
+  handle.reset = () => {
+    if (isWriting) throw new Error('Cannot reset zlib stream while a write is in progress');
+    return reset.call(handle);
+  };
   handle.close = () => {
     isClosed = true;
     return close.call(handle);
@@ -35,6 +41,7 @@ function workInTurns(handle: Handle, onWritten: Call): void {
   const work = (given: readonly unknown[]): void => {
     const { onerror } = handle;
     let hasFailed = false;
+    isWriting = false;
     handle.onerror = (...error) => {
       hasFailed = true;
       return onerror.apply(handle, error);
@@ -43,8 +50,10 @@ function workInTurns(handle: Handle, onWritten: Call): void {
     handle.onerror = onerror;
     if (!hasFailed) onWritten.call(handle);
   };
-  handle.write = (...given) =>
+  handle.write = (...given) => {
+    isWriting = true;
     program().kernel.after(LOOP_TURN_MICROS, () => inZlibContext(() => work(given)), CALLBACK_CALL_OWNER);
+  };
 }
 
 /** Patches `init` of the handles, the only place where Node passes the completion callback. */

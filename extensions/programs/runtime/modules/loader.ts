@@ -82,6 +82,7 @@ export class Loader implements ProgramLoader {
       builtin,
       isBuiltin: (request, parent) => this.finder.isBuiltin(request, parent?.filename ?? ''),
       find: (request, parent, paths) => this.find(request, parent, paths),
+      globalFolders: () => this.globalFolders(),
       read: (path) => this.textAt(path),
       run: (module, path, text) => this.runCommonJs(module, path, this.compile(path, text)),
       addon: (path) =>
@@ -158,16 +159,21 @@ export class Loader implements ProgramLoader {
   }
 
   private find(request: string, parent: Module | null, paths?: readonly string[]): string {
-    const { files, process } = this.program;
+    const { files } = this.program;
     const importers = paths?.map((path) => posix.join(files.absolutePath(path), 'noop.js')) ?? [
       parent?.filename ?? files.absolutePath('noop.js'),
     ];
-    const global = (): string[] =>
-      (process.env['NODE_PATH']?.split(':') ?? []).filter(Boolean).map((each) => files.absolutePath(each));
     return this.finder.resolveRequire(request, parent, importers, () => [
       ...((!paths && parent?.paths) || []),
-      ...global(),
+      ...this.globalFolders(),
     ]);
+  }
+
+  private globalFolders(): readonly string[] {
+    const { files, process } = this.program;
+    return (process.env['NODE_PATH']?.split(':') ?? [])
+      .filter(Boolean)
+      .map((each) => files.absolutePath(each));
   }
 
   /** Creates a `Module` object for a file, without adding it to `require.cache`. */

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { traceSync } from '../../node/diagnostics/diagnostics-channel.ts';
 import { invalidType, invalidValue } from '../../node/internal/argument-errors.ts';
 import { ancestorsOf } from '../../../../reports/paths.ts';
 
@@ -7,6 +8,8 @@ export interface ModuleSource {
   /** Returns a module that has no file, such as one of Node's built-in modules. */
   builtin(name: string): unknown;
   isBuiltin(request: string, parent?: Module | null): boolean;
+  /** Returns the folders that `NODE_PATH` names. */
+  globalFolders(): readonly string[];
   /** Resolves a request to a path on the simulated machine. `paths` lists the folders to search. */
   find(request: string, parent: Module | null, paths?: readonly string[]): string;
   read(filename: string): string;
@@ -133,7 +136,8 @@ export function moduleClass(source: ModuleSource): ModuleClass {
     require(id: unknown): unknown {
       if (typeof id !== 'string') throw invalidType('id', 'of type string', id);
       if (id === '') throw invalidValue('id', id, 'must be a non-empty string');
-      return OwnModule._load(id, this, false);
+      const context = { __proto__: null, parentFilename: this.filename, id };
+      return traceSync('module.require', context, () => OwnModule._load(id, this, false));
     }
 
     _compile(content: string, filename: string): unknown {
@@ -184,8 +188,10 @@ export function moduleClass(source: ModuleSource): ModuleClass {
       }
     }
 
-    /** Does nothing, because `NODE_PATH` is read at each lookup. */
-    static _initPaths(): void {}
+    /** Only renews the list that programs read, because each lookup reads `NODE_PATH` itself. */
+    static _initPaths(): void {
+      OwnModule.globalPaths.splice(0, Infinity, ...source.globalFolders());
+    }
 
     static _nodeModulePaths(from: string): string[] {
       return packageFolders(from);

@@ -56,14 +56,10 @@ function patchFile(): void {
     construct(real, given: unknown[], type) {
       const [parts, name, options] = given as [unknown, unknown, { readonly lastModified?: unknown } | null];
       const isValid = given.length >= 2 && typeof (options ?? {}) === 'object';
-      if (!isRunning() || !isValid || options?.lastModified !== undefined)
-        return Reflect.construct(real, given, type) as object;
-      const lastModified = { value: Math.floor(program().kernel.readMilliseconds()) };
-      return Reflect.construct(
-        real,
-        [parts, name, Object.create(options ?? null, { lastModified })],
-        type,
-      ) as object;
+      if (!isRunning() || !isValid) return Reflect.construct(real, given, type) as object;
+      const { lastModified: value = Math.floor(program().kernel.readMilliseconds()) } = options ?? {};
+      const dated = Object.create(options ?? null, { lastModified: { value } }) as object;
+      return Reflect.construct(real, [parts, name, dated], type) as object;
     },
   });
   Reflect.set(File.prototype, 'constructor', patched);

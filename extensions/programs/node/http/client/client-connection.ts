@@ -15,20 +15,32 @@ export interface ClientResponse {
   readonly body: ResponseBody;
 }
 
+/** The server's end of a connection, with the names that a socket has for it. */
+export interface Peer {
+  readonly remoteAddress: string;
+  readonly remotePort: number;
+}
+
 /** A request in flight. */
 export interface Exchange {
   readonly method: string;
   /** The serialized request: request line, headers and body. */
   readonly bytes: Bytes;
+  /** Called if the request needs a new connection. */
+  connecting?(): void;
+  /** Called when the request has a connection. */
+  sent?(peer: Peer | undefined): void;
   onResponse(response: ClientResponse): void;
   /** Called if the request fails before the response's headers arrive. */
   failed(error: Error): void;
   /** Called once the exchange is over, whether it succeeded or failed. */
-  ended(): void;
+  ended(trailers?: readonly string[]): void;
 }
 
 /** The pool's callbacks for a connection. */
 export interface ConnectionOwner {
+  /** Needed only for {@link Exchange.sent}. */
+  readonly peer?: Peer;
   /**
    * Called when the connection can be reused. `keepFor` is the server's keep-alive timeout in seconds, if it
    * sent one.
@@ -76,6 +88,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
   send(exchange: Exchange): void {
     this.exchange = exchange;
     this.body = null;
+    if (!this.isConnecting) exchange.sent?.(this.owner.peer);
     this.connection.write(exchange.bytes);
   }
 
@@ -94,6 +107,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
 
   connected(): void {
     this.isConnecting = false;
+    this.exchange?.sent?.(this.owner.peer);
   }
 
   received(data: Buffer): boolean {
@@ -146,7 +160,9 @@ export class ClientConnection implements ConnectionUser, BodySource {
     parser[HTTPParser.kOnBody] = (chunk, offset, length) => {
       this.hasRoom = this.body?.add(chunk.subarray(offset, offset + length)) ?? true;
     };
-    parser[HTTPParser.kOnMessageComplete] = () => this.onMessageComplete();
+    let trailers: readonly string[] = [];
+    parser[HTTPParser.kOnHeaders] = (fields) => void (trailers = fields);
+    parser[HTTPParser.kOnMessageComplete] = () => this.onMessageComplete(trailers);
     return parser;
   }
 
@@ -166,13 +182,13 @@ export class ClientConnection implements ConnectionUser, BodySource {
     return isHead ? 1 : 0;
   }
 
-  private onMessageComplete(): void {
+  private onMessageComplete(trailers?: readonly string[]): void {
     const { exchange, body } = this;
     if (exchange === null || body === null) return;
     this.exchange = null;
     this.body = null;
     body.end();
-    exchange.ended();
+    exchange.ended(trailers);
     if (this.staysOpen) this.owner.release(this, this.keepFor);
     else this.close();
   }

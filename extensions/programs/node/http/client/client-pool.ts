@@ -60,7 +60,8 @@ export class ClientPool {
     const port = Number(given || (isSecure ? 443 : 80));
     const server = `${protocol}//${host}:${port}`;
     const kept = this.idle.get(server)?.pop();
-    if (kept !== undefined) kept.timer.callback = null;
+    if (kept === undefined) exchange.connecting?.();
+    else kept.timer.callback = null;
     const outage = kept === undefined ? dnsFailure(this.kernel, host) : null;
     const connection =
       kept?.connection ?? (outage === null ? this.connect(server, { host, port, isSecure }) : null);
@@ -74,10 +75,12 @@ export class ClientPool {
     const { kernel } = this;
     const peer = nodeOf(kernel, host);
     if (peer === null) return null;
+    const remoteAddress = addressOf(kernel, peer);
     const owner: ConnectionOwner = {
+      peer: { remoteAddress, remotePort: port },
       release: (connection, keepFor) => this.addIdle(server, connection, keepFor),
       onClosed: (connection) => this.removeIdle(server, connection),
-      failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
+      failure: (code, isConnecting) => systemFailure(code, isConnecting, remoteAddress, port),
     };
     if (!isSecure) {
       const plain = kernel.ports.connect(peer, port, destinationOf(kernel, peer, host));

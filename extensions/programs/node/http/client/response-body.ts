@@ -38,6 +38,8 @@ export class ResponseBody {
   private state: 'arriving' | 'whole' | 'failed' = 'arriving';
   /** Why the body has failed, or null. */
   error: unknown = null;
+  /** Observes each chunk as it arrives. */
+  onChunk: ((chunk: Buffer) => void) | null = null;
   private reader: BodyReader | null = null;
 
   constructor(source: BodySource) {
@@ -47,6 +49,7 @@ export class ResponseBody {
   /** Adds a received chunk. Returns whether there is room for more. */
   add(chunk: Buffer): boolean {
     this.bytes += chunk.length;
+    this.onChunk?.(chunk);
     if (this.reader !== null) return this.reader.received(chunk);
     this.chunks.push(chunk);
     this.bufferedBytes += chunk.length;
