@@ -210,16 +210,25 @@ export class Connection {
   }
 
   /** Replaces the connection's database with an in-memory copy of serialized contents. */
-  load(content: Uint8Array, isReadonly: boolean): void {
+  load(content: Uint8Array, isReadonly: boolean, schema = 'main'): void {
     const { library } = this.sqlite;
     const at = library.calls.sqlite3_malloc(Math.max(1, content.length));
     library.bytes.set(content, at);
     const flags = FREE_ON_CLOSE | RESIZEABLE | (isReadonly ? FIXED : 0);
     const size = BigInt(content.length);
-    const status = library.withText('main', (main) =>
-      library.calls.sqlite3_deserialize(this.handle, main, at, size, size, flags),
+    const status = library.withText(schema, (name) =>
+      library.calls.sqlite3_deserialize(this.handle, name, at, size, size, flags),
     );
     if (status !== OK) throw this.errorFor({ message: 'unable to deserialize database', code: status });
+  }
+
+  /** Whether a statement of this connection has not been finalized. */
+  hasStatement(statement: PreparedStatement): boolean {
+    return this.statements.has(statement);
+  }
+
+  finalizeStatements(): void {
+    for (const statement of [...this.statements]) statement.finalize();
   }
 
   /** Stops tracking a statement that has been finalized. */
@@ -233,7 +242,7 @@ export class Connection {
    */
   close(): void {
     this.isOpen = false;
-    for (const statement of [...this.statements]) statement.finalize();
+    this.finalizeStatements();
     this.sqlite.library.calls.sqlite3_close_v2(this.handle);
   }
 

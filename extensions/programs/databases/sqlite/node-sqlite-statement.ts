@@ -28,6 +28,12 @@ export function invalidType(message: string): Error {
   return nodeError(message, 'ERR_INVALID_ARG_TYPE', TypeError);
 }
 
+/** Returns a value that must be a boolean. @throws Node's error otherwise */
+export function booleanOf(name: string, value: unknown): boolean {
+  if (typeof value !== 'boolean') throw invalidType(`The "${name}" argument must be a boolean.`);
+  return value;
+}
+
 /**
  * Returns the value converters of `node:sqlite`. Without `readBigInts`, integers become numbers, and an
  * unsafe one throws.
@@ -58,6 +64,17 @@ function nullPrototypeObject(
   return record;
 }
 
+/** Maps the names of parameters without their prefixes to the full ones. @throws Node's error if two are the same */
+function fullNamesByBare(names: readonly (string | null)[]): ReadonlyMap<string, string> {
+  const byBare = new Map<string, string>();
+  for (const name of names.filter((each) => each !== null)) {
+    const first = byBare.getOrInsert(name.slice(1), name);
+    if (first !== name)
+      throw invalidState(`Cannot create bare named parameter '${name.slice(1)}' because of conflicting names '${first}' and '${name}'.`);
+  }
+  return byBare;
+}
+
 function resultOf(done: boolean, value: Row | null): IteratorResult<Row> {
   return Object.assign(Object.create(null), { done, value }) as IteratorResult<Row>;
 }
@@ -68,7 +85,6 @@ export class StatementSync {
   private readonly prepared: PreparedStatement;
   private readonly source: string;
   private readonly options: StatementOptions;
-  private isClosed = false;
   /** The number of executions so far. Starting a new one invalidates the iterator of the previous one. */
   private executions = 0;
 
@@ -125,7 +141,7 @@ export class StatementSync {
     const own = this.executions;
     let isOver = false;
     const end = (): IteratorResult<Row> => {
-      if (!isOver && own === this.executions) this.prepared.end();
+      if (!isOver && own === this.executions && this.connection.hasStatement(this.prepared)) this.prepared.end();
       isOver = true;
       return resultOf(true, null);
     };
@@ -151,19 +167,19 @@ export class StatementSync {
   }
 
   setReadBigInts(isOn: boolean): void {
-    this.options.readBigInts = isOn;
+    this.options.readBigInts = booleanOf('readBigInts', isOn);
   }
 
   setReturnArrays(isOn: boolean): void {
-    this.options.returnArrays = isOn;
+    this.options.returnArrays = booleanOf('returnArrays', isOn);
   }
 
   setAllowBareNamedParameters(isOn: boolean): void {
-    this.options.allowBareNamedParameters = isOn;
+    this.options.allowBareNamedParameters = booleanOf('allowBareNamedParameters', isOn);
   }
 
   setAllowUnknownNamedParameters(isOn: boolean): void {
-    this.options.allowUnknownNamedParameters = isOn;
+    this.options.allowUnknownNamedParameters = booleanOf('enabled', isOn);
   }
 
   [Symbol.dispose](): void {
@@ -172,7 +188,6 @@ export class StatementSync {
 
   close(): void {
     this.requireOpen();
-    this.isClosed = true;
     this.prepared.finalize();
   }
 
@@ -189,7 +204,7 @@ export class StatementSync {
   }
 
   private requireOpen(): void {
-    if (this.isClosed || !this.connection.isOpen) throw invalidState('statement has been finalized');
+    if (!this.connection.hasStatement(this.prepared)) throw invalidState('statement has been finalized');
   }
 
   private begin(values: readonly unknown[]): void {
@@ -212,10 +227,9 @@ export class StatementSync {
     const names = Array.from({ length: this.prepared.parameterCount }, (_, at) =>
       this.prepared.parameterName(at + 1),
     );
+    const bareNames = fullNamesByBare(this.options.allowBareNamedParameters ? names : []);
     for (const [name, value] of Object.entries(values)) {
-      const parameter = names.findIndex(
-        (each) => each === name || (this.options.allowBareNamedParameters && each?.slice(1) === name),
-      );
+      const parameter = names.indexOf(bareNames.get(name) ?? name);
       if (parameter !== -1) this.bind(parameter + 1, value);
       else if (!this.options.allowUnknownNamedParameters)
         throw invalidState(`Unknown named parameter '${name}'`);

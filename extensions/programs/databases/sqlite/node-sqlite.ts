@@ -7,6 +7,7 @@ import type { ErrorFor } from './connection.ts';
 import type { AggregateFunction, ScalarFunction } from './functions.ts';
 import {
   StatementSync,
+  booleanOf,
   invalidState,
   invalidType,
   nodeError,
@@ -63,6 +64,7 @@ class DatabaseSync {
     this.path = pathOf(path);
     if (options.timeout !== undefined && !Number.isInteger(options.timeout))
       throw invalidType('The "options.timeout" argument must be an integer.');
+    expectFlags(options);
     this.options = options;
     refuseOptions('sqlite.DatabaseSync', options);
     if (options.open !== false) this.open();
@@ -104,6 +106,7 @@ class DatabaseSync {
 
   prepare(sql: unknown, options: Partial<StatementOptions> = {}): StatementSync {
     const { connection } = this;
+    expectFlags(options);
     const chosen = { ...this.options, ...options };
     return new StatementSync(connection, textOf('sql', sql), {
       readBigInts: chosen.readBigInts ?? false,
@@ -130,6 +133,8 @@ class DatabaseSync {
     if (start === undefined)
       throw invalidType('The "options.start" argument must be a function or a primitive value.');
     if (typeof step !== 'function') throw invalidType('The "options.step" argument must be a function.');
+    if (inverse !== null && typeof inverse !== 'function')
+      throw invalidType('The "options.inverse" argument must be a function.');
     const begin = typeof start === 'function' ? (start as () => unknown) : (): unknown => start;
     const finish = (total: unknown): unknown => storable(result(total));
     this.define({
@@ -137,7 +142,7 @@ class DatabaseSync {
       step,
       inverse,
       result: finish,
-      ...optionsOf(title, options, step.length - 1),
+      ...optionsOf(title, options, Math.max(step.length, inverse?.length ?? 0) - 1),
     });
   }
 
@@ -151,11 +156,16 @@ class DatabaseSync {
   }
 
   serialize(schema = 'main'): Uint8Array {
-    return new Uint8Array(this.connection.content(schema));
+    return new Uint8Array(this.connection.content(textOf('dbName', schema)));
   }
 
-  deserialize(content: Uint8Array): void {
-    this.connection.load(content, false);
+  deserialize(content: unknown, { dbName = 'main' } = {}): void {
+    const { connection } = this;
+    if (!(content instanceof Uint8Array)) throw invalidType('The "buffer" argument must be a Uint8Array.');
+    if (content.length === 0) throw nodeError('The "buffer" argument must not be empty.', 'ERR_INVALID_ARG_VALUE', TypeError);
+    const schema = textOf('options.dbName', dbName);
+    connection.finalizeStatements();
+    connection.load(content, false, schema);
   }
 
   enableDefensive(isOn: boolean): void {
@@ -288,6 +298,16 @@ function pathOf(path: unknown): string {
   return text;
 }
 
+/** The options of all functions that must be booleans. */
+const FLAGS = `allowBareNamedParameters allowUnknownNamedParameters defensive deterministic directOnly
+  enableDoubleQuotedStringLiterals enableForeignKeyConstraints open readBigInts readOnly returnArrays useBigIntArguments
+  varargs`.split(/\s+/);
+
+function expectFlags(options: object): void {
+  for (const [name, value] of Object.entries(options))
+    if (value !== undefined && FLAGS.includes(name)) booleanOf(`options.${name}`, value);
+}
+
 function textOf(name: string, value: unknown): string {
   if (typeof value !== 'string') throw invalidType(`The "${name}" argument must be a string.`);
   return value;
@@ -295,9 +315,11 @@ function textOf(name: string, value: unknown): string {
 
 function optionsOf(
   name: string,
-  { useBigIntArguments = false, varargs = false, deterministic = false, directOnly = false }: FunctionOptions,
+  options: FunctionOptions,
   count: number,
 ): Omit<ScalarFunction, 'call'> {
+  expectFlags(options);
+  const { useBigIntArguments = false, varargs = false, deterministic = false, directOnly = false } = options;
   return {
     name,
     count: varargs ? -1 : count,

@@ -156,11 +156,13 @@ export class Worker extends EventEmitter {
       'removeListener',
       whenFirst(() => own.unref()),
     );
+    const { argv, env, execArgv = [], workerData, transferList, stdin, stdout, stderr } = options;
+    // This may throw, so it comes before anything keeps the parent alive.
+    const data = cloneMessage(workerData, transferList ? [...transferList] : [], parent);
     this.#keepAliveTimer = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.#isReferenced,
       resource: 'Worker',
     });
-    const { argv, env, execArgv = [], workerData, transferList, stdin, stdout, stderr } = options;
     refuseNodeOptions(execArgv);
     const input = stdin ? createStdinPipe(() => this.#thread) : null;
     const streams = {
@@ -173,7 +175,6 @@ export class Worker extends EventEmitter {
     const { maxOldGenerationSizeMb = Infinity } = Object(options.resourceLimits) as Record<string, number>;
     if (maxOldGenerationSizeMb < DEFAULT_LIMITS.maxOldGenerationSizeMb)
       reportUnsimulated('resourceLimits of a Worker', 'The thread keeps running if it exceeds them.');
-    const data = cloneMessage(workerData, transferList ? [...transferList] : [], parent);
     const isData = file instanceof URL && file.protocol === 'data:';
     const text = isData ? `import ${JSON.stringify(file.href)}` : options.eval ? String(file) : undefined;
     const scriptPath = text === undefined ? files.absolutePath(pathOf(file, 'filename')) : '/[worker eval]';

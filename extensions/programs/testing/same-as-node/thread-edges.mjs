@@ -21,3 +21,9 @@ await once(
   'close',
 );
 console.log('a port closes with the thread that has its other end');
+
+try {
+  new Worker('', { eval: true, workerData: () => {} });
+} catch ({ name }) {
+  console.log(name, 'leaves nothing that keeps the program alive');
+}
