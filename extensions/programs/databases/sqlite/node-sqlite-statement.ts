@@ -70,7 +70,9 @@ function fullNamesByBare(names: readonly (string | null)[]): ReadonlyMap<string,
   for (const name of names.filter((each) => each !== null)) {
     const first = byBare.getOrInsert(name.slice(1), name);
     if (first !== name)
-      throw invalidState(`Cannot create bare named parameter '${name.slice(1)}' because of conflicting names '${first}' and '${name}'.`);
+      throw invalidState(
+        `Cannot create bare named parameter '${name.slice(1)}' because of conflicting names '${first}' and '${name}'.`,
+      );
   }
   return byBare;
 }
@@ -141,7 +143,8 @@ export class StatementSync {
     const own = this.executions;
     let isOver = false;
     const end = (): IteratorResult<Row> => {
-      if (!isOver && own === this.executions && this.connection.hasStatement(this.prepared)) this.prepared.end();
+      if (!isOver && own === this.executions && this.connection.hasStatement(this.prepared))
+        this.prepared.end();
       isOver = true;
       return resultOf(true, null);
     };

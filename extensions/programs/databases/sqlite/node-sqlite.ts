@@ -162,7 +162,8 @@ class DatabaseSync {
   deserialize(content: unknown, { dbName = 'main' } = {}): void {
     const { connection } = this;
     if (!(content instanceof Uint8Array)) throw invalidType('The "buffer" argument must be a Uint8Array.');
-    if (content.length === 0) throw nodeError('The "buffer" argument must not be empty.', 'ERR_INVALID_ARG_VALUE', TypeError);
+    if (content.length === 0)
+      throw nodeError('The "buffer" argument must not be empty.', 'ERR_INVALID_ARG_VALUE', TypeError);
     const schema = textOf('options.dbName', dbName);
     connection.finalizeStatements();
     connection.load(content, false, schema);
@@ -313,11 +314,7 @@ function textOf(name: string, value: unknown): string {
   return value;
 }
 
-function optionsOf(
-  name: string,
-  options: FunctionOptions,
-  count: number,
-): Omit<ScalarFunction, 'call'> {
+function optionsOf(name: string, options: FunctionOptions, count: number): Omit<ScalarFunction, 'call'> {
   expectFlags(options);
   const { useBigIntArguments = false, varargs = false, deterministic = false, directOnly = false } = options;
   return {
