@@ -1,6 +1,7 @@
 import { isMember } from '../../../core/raft/index.ts';
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { asImage } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import {
   everywhereWithin,
@@ -65,6 +66,7 @@ const SETTLED_SLOWDOWN = 10;
  * - A run is exempt if its timeouts are too short for its network and disks, or its profile has over 5 % loss, a
  *   bandwidth limit or saves over 100 ms. So is one whose quiet period is too short, or that has no connected majority
  *   or more than nine voters.
+ * - A member that joins after the faults gets a round trip for each batch of the log, and the time to settle, from then.
  * - The term may grow after a transfer, or if loss, saves over 10 ms or a short lease can depose a leader.
  * - A failed operation is exempt if its client has another read, or write, served. It is also exempt if random loss, a
  *   short client timeout, a queue left from the faults, a drawn session limit or the balancer's settings explain it.
@@ -101,6 +103,8 @@ class RecoveryMonitor extends Checker {
   private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
   /** The true time of the next check. */
   private nextCheckAt = Infinity;
+  /** By node: its incarnation, and the true time of the check that first saw it, unless it is from the time of the faults. */
+  private readonly joined: { readonly incarnation: number | undefined; readonly at: Micros }[] = [];
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     super(context, view, report);
@@ -141,6 +145,11 @@ class RecoveryMonitor extends Checker {
       if (now === this.quietUntil) this.conclude();
       return;
     }
+    for (let node = 0; node < this.view.nodeCount; node += 1) {
+      const [incarnation, known] = [asImage(this.view.durable(node))?.incarnation, this.joined[node]];
+      if (known === undefined || known.incarnation !== incarnation)
+        this.joined[node] = { incarnation, at: known === undefined ? -Infinity : now };
+    }
     const isPastBound = now >= this.due;
     if (isPastBound && this.term < 0) {
       this.term = this.highestTerm();
@@ -166,7 +175,11 @@ class RecoveryMonitor extends Checker {
     const { view } = this;
     if (this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
     if (!hasWorkingMajority(view, this.connectivity, this.from)) return;
-    this.checkSettled(true);
+    const all = reachabilityIn(view, this.connectivity);
+    this.checkSettled(true, {
+      ...all,
+      reaches: (leader, node) => all.reaches(leader, node) && view.now >= this.caughtUpBy(leader, node),
+    });
     this.report.exercise('recovers');
     const reasons: Obstacle[] = [];
     if (this.missing !== null) reasons.push(this.missing);
@@ -194,9 +207,20 @@ class RecoveryMonitor extends Checker {
     });
   }
 
-  private checkSettled(isPastBound: boolean): boolean {
+  /** Returns the true time by which a member that has joined after the faults must have its leader's log. */
+  private caughtUpBy(leader: number, node: number): Micros {
+    const { options, profile } = this.context;
+    const batches = Math.ceil((this.stateOf(leader)?.commit ?? 0) / options.maxAppendEntries);
+    const exchange = longestRoundTrip(this.context) + profile.disk.latency[1];
+    return (this.joined[node]?.at ?? -Infinity) + batches * exchange + this.settlingTime;
+  }
+
+  private checkSettled(
+    isPastBound: boolean,
+    network = reachabilityIn(this.view, this.connectivity),
+  ): boolean {
     const { now } = this.view;
-    const missing = whyUnsettled(this.view, reachabilityIn(this.view, this.connectivity), this.growth);
+    const missing = whyUnsettled(this.view, network, this.growth);
     this.time.record(now, missing === null, this.highestTerm(), this.handedOver);
     if (isPastBound && (this.settledAt < 0 || this.unserved.lastStartedAt > this.settledAt)) {
       this.missing = missing;
