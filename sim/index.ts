@@ -267,6 +267,9 @@ export { continuedDigest, digestOfText, digestWith } from './primitives/values/r
 
 // Properties.
 export { isShare, shareOf } from './checks/property/measure.ts';
+export { eventTimeOf } from './checks/property/event-time.ts';
+export type { EventTime } from './checks/property/event-time.ts';
+export { measureTime } from './checks/property/measure.ts';
 export type { Measure, Share, Summary } from './checks/property/measure.ts';
 export { parseFigure } from './checks/property/figure.ts';
 export { withHeadlines } from './checks/property/headline.ts';

@@ -83,19 +83,21 @@ export function causalChain(
     fields === null
       ? plainSteps(run, selection, known, vocabulary)
       : subsystemSteps(selection, fields, vocabulary);
+  // A run has one recovery, so a wait that begins at its time is a wait for that.
+  const start = events.find(({ n, e, t }) =>
+    violation.sinceEvent === undefined ? e === 'recovery' && t === violation.since : n === violation.sinceEvent,
+  );
+  const [startStep] = run.containing([start?.n ?? -1]);
   const own = [
     ...described.map((step) => withImportance(step, selection, vocabulary)),
     ...lostSteps(known.losses ?? [], events, vocabulary),
     ...notedFaults(eventsOf(selection), isShrunk ? events : [], vocabulary),
-    ...chainSteps(
-      events.filter(({ e, t }) => e === 'recovery' && t === violation.since),
-      vocabulary,
-    ),
+    ...chainSteps(start === undefined || startStep !== undefined ? [] : [start], vocabulary),
   ];
   const isWhole = isShrunk || fitsIntoSteps(planned, vocabulary);
   const repeated = isWhole ? [] : repeatedFaults(planned, vocabulary);
   const items = withPlan(
-    own,
+    withClockStart(own, startStep?.events ?? (start === undefined ? [] : [start])),
     isWhole ? planned : itemsNear(selection, violation, events, repeated),
     events,
     vocabulary,
@@ -107,7 +109,9 @@ export function causalChain(
   });
   const late = chainSteps(known.next ? [known.next] : [], vocabulary);
   const chain = [
-    ...withClockStart(steps, violation),
+    ...steps.map((step) =>
+      step.startsClock === true ? { ...step, words: `${step.words}; the deadline counts from here` } : step,
+    ),
     ...(deadline === undefined ? [] : [waitStep(deadline, violation, steps.at(-1))]),
     ...(fields === null ? late.map((step) => ({ ...step, words: `later: ${step.words}` })) : []),
   ];
@@ -184,14 +188,10 @@ function rankedIfUnrelated(step: ChainStep): ChainStep {
   return isUnrelated ? { ...rest, rank: UNRELATED_RANK } : step;
 }
 
-/** Marks the step from which a missed deadline was counted. */
-function withClockStart(steps: readonly ChainStep[], { since }: Violation): readonly ChainStep[] {
-  const start = steps.findLast(({ at }) => at === since);
-  return steps.map((step) =>
-    step === start
-      ? { ...step, words: `${step.words}; the deadline counts from here`, rank: 0, isEvidence: true }
-      : step,
-  );
+/** Marks the step that has these events, from which a missed deadline was counted. It is then never grouped or omitted. */
+function withClockStart(steps: readonly ChainStep[], events: readonly TraceEvent[]): readonly ChainStep[] {
+  const start = steps.find((step) => events.some(({ n }) => n === step.n));
+  return steps.map((step) => (step === start ? { ...step, startsClock: true, rank: 0, isEvidence: true } : step));
 }
 
 /** Returns the one line for the wait between the last step that matters and the violation. */
@@ -208,7 +208,7 @@ function waitStep(deadline: TraceEvent, { since }: Violation, last: ChainStep | 
  */
 function itemsNear(
   { nodes, decisive }: Selection,
-  { evidence = [], since, event: last }: Violation,
+  { evidence = [], sinceEvent, event: last }: Violation,
   events: readonly TraceEvent[],
   repeated: readonly TraceEvent[],
 ): readonly TraceEvent[] {
@@ -218,7 +218,7 @@ function itemsNear(
     isNear(nodesOfFault(fault)) ? (events[at] ?? []) : [],
   );
   const before = (n: number): readonly TraceEvent[] => near.filter((fault) => fault.n <= n);
-  const cited = events.filter(({ e, n, t }) => e === 'fault' && (evidence.includes(n) || t === since));
+  const cited = events.filter(({ e, n }) => e === 'fault' && (evidence.includes(n) || n === sinceEvent));
   const latest = [
     ...decisive.flatMap(({ end }) => before(end.n).slice(-1)),
     ...before(last).slice(-LATEST_FAULTS),

@@ -30,6 +30,8 @@ export interface ChainStep {
   readonly rank?: number;
   /** Set if the property saw the violation in this step, or cites it as evidence. */
   readonly isEvidence?: true;
+  /** Set if a missed deadline counts from this step. */
+  readonly startsClock?: true;
   /** Set on the entry that ends a wait, such as a missed deadline. Its `node` is null if it concerns the whole system. */
   readonly isDeadline?: true;
   /** The step's changes to the state that the violated property reads. Absent if that state is not known. */

@@ -166,7 +166,7 @@ interface Moment extends Pick<Selection, 'decisive'> {
 
 function momentOf(
   run: RunSteps,
-  { evidence = [], event, since }: Violation,
+  { evidence = [], event, sinceEvent = -1 }: Violation,
   { isOverdue, witnesses, isNoticedLate }: Leads & { readonly isNoticedLate: boolean },
   view: StepView,
   named: readonly string[],
@@ -177,11 +177,7 @@ function momentOf(
     .containing(isOverdue || isLate ? evidence : [...evidence, event])
     .filter((step) => named.includes(step.node) || view.isInScope(step));
   const until = isLate ? (seenIn[0]?.end.n ?? event) : event;
-  const clockStart = run.all.findLast(
-    (step) =>
-      step.events.some(({ t }) => t === since) && isNamed(step) && view.isShown(step) && view.isChange(step),
-  );
-  const decisive = [...seenIn, ...(clockStart === undefined ? [] : [clockStart])];
+  const decisive = [...seenIn, ...run.containing([sinceEvent])];
   // A node that has met the same deadline is a witness too, since it would otherwise have been the first to miss it.
   const seen = run
     .containing(witnesses)

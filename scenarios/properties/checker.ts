@@ -1,4 +1,5 @@
-import type { ViolationDetail } from '../../sim/index.ts';
+import { eventTimeOf, measureTime } from '../../sim/index.ts';
+import type { EventTime, ViolationDetail } from '../../sim/index.ts';
 import { missing } from '../../sim/primitives/values/missing.ts';
 import type { ControllerLayerSettings } from '../nodes/raft-cluster/system.ts';
 import { asMember } from '../nodes/raft-cluster/types.ts';
@@ -48,6 +49,11 @@ export class Checker implements ClusterMonitor {
   /** Returns a member's state after its last step whose saves are durable, or undefined while it is down. */
   stateOf(node: number): MemberState | undefined {
     return asMember(this.view.state(node));
+  }
+
+  /** Records the time from an event until now. */
+  measureSince(name: string, began: EventTime): void {
+    measureTime(this.report, name, began, eventTimeOf(this.view));
   }
 
   violate(property: string, node: number | null, detail: Omit<ViolationDetail, 'node'>): void {

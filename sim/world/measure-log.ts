@@ -1,4 +1,3 @@
-import type { Micros } from '../primitives/clock/micros.ts';
 import { shareOf } from '../checks/property/measure.ts';
 import type { Measure, MeasuredSoFar, Observation, Peak } from '../checks/property/measure.ts';
 import { summarise } from '../checks/property/summary.ts';
@@ -8,37 +7,24 @@ interface Series {
   readonly values: number[];
   lowest: Observation;
   highest: Observation;
-  /** The true time at which the highest observation ended. */
-  peakAt: Micros;
   open?: Observation;
 }
 
 /** Collects the measures that the monitors of a run record. */
 export class MeasureLog {
-  private readonly clock: { readonly now: Micros; readonly events: number };
   private readonly series = new Map<string, Series>();
   private readonly shares = new Map<string, { right: number; n: number }>();
   private readonly listeners = new Map<string, (observation: Observation) => void>();
 
-  constructor(clock: MeasureLog['clock']) {
-    this.clock = clock;
-  }
-
   /** See {@link Reporter.measure}. */
-  observe(name: string, value: number, isOpen = false, endedAt = this.clock.now): void {
-    const { now: at, events: event } = this.clock;
-    const observation: Observation = isOpen ? { value, at, event, isOpen } : { value, at, event };
-    const series = this.series.get(name) ?? {
-      values: [],
-      lowest: observation,
-      highest: observation,
-      peakAt: endedAt,
-    };
+  observe(name: string, observation: Observation): void {
+    const { value } = observation;
+    const series = this.series.get(name) ?? { values: [], lowest: observation, highest: observation };
     this.series.set(name, series);
     series.values.push(value);
-    if (isOpen) series.open = observation;
+    if (observation.isOpen) series.open = observation;
     if (value < series.lowest.value) series.lowest = observation;
-    if (value > series.highest.value) [series.highest, series.peakAt] = [observation, endedAt];
+    if (value > series.highest.value) series.highest = observation;
     this.listeners.get(name)?.(observation);
   }
 
@@ -66,13 +52,9 @@ export class MeasureLog {
     return new Map([...this.series].map(([name, { values }]) => [name, values]));
   }
 
-  /** The highest observation of each measure, and the true time at which it ended. */
+  /** The highest observation of each measure. */
   get peaks(): readonly Peak[] {
-    return [...this.series].map(([measure, { highest, peakAt }]) => ({
-      measure,
-      value: highest.value,
-      at: peakAt,
-    }));
+    return [...this.series].map(([measure, { highest }]) => ({ measure, ...highest }));
   }
 
   /** See {@link Reporter.measured}. */

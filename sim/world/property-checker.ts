@@ -3,6 +3,8 @@ import { LocatedError, STACK_CLUE } from '../primitives/process/located-error.ts
 import type { NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
 import type { WorldView } from '../checks/property/world-view.ts';
+import { eventTimeOf } from '../checks/property/event-time.ts';
+import type { EventTime } from '../checks/property/event-time.ts';
 import type { Measure } from '../checks/property/measure.ts';
 import { BUILT_IN, NO_CRASH, NO_STORM } from '../checks/property/built-in.ts';
 import { thrownText } from '../primitives/values/thrown-text.ts';
@@ -48,6 +50,11 @@ export const RULED_OUT = defineExcuse({ effect: 'exempt', cause: 'with settings 
  */
 const WAKES_PER_INSTANT = 1_000_000;
 
+/** A requested wake-up, with the event that has requested it. One that another wake-up requests inherits that event. */
+interface Wake extends EventTime {
+  readonly check: () => void;
+}
+
 /** The parts of a run that a checker can do without. */
 interface CheckerOptions<T extends ProcessTypes> {
   readonly probes?: Probes<T>;
@@ -68,8 +75,10 @@ export class PropertyChecker<T extends ProcessTypes> {
   private readonly tallies = new Map<string, PropertyTally>();
   /** The tallies of the unselected properties, which are counted but never reported. */
   private readonly unselected = new Map<string, PropertyTally>();
-  private readonly measureLog: MeasureLog;
-  private readonly wakes = new WakeList<() => void>();
+  private readonly measureLog = new MeasureLog();
+  private readonly wakes = new WakeList<Wake>();
+  /** The wake-up that is running, or null. */
+  private waking: Wake | null = null;
   private readonly acceptedFailures: AcceptedFailures;
   private readonly instances: SignatureContext['instances'];
   private found: Violation | null = null;
@@ -95,7 +104,6 @@ export class PropertyChecker<T extends ProcessTypes> {
     this.instances = instances;
     this.probes = probes;
     this.view = view;
-    this.measureLog = new MeasureLog(view);
     const tallyOf = (info: PropertyInfo): PropertyTally =>
       new PropertyTally(info, (reason) => this.acceptedFailures.recordGap(info.id, reason, view.now));
     for (const info of BUILT_IN) this.tallies.set(info.id, tallyOf(info));
@@ -161,8 +169,22 @@ export class PropertyChecker<T extends ProcessTypes> {
     const at = this.wakes.next;
     for (let woken = 0; this.wakes.next <= at && this.found === null; woken += 1) {
       if (woken > WAKES_PER_INSTANT) throw new Error(`monitors keep asking to be woken at ${at}`);
-      this.wakes.pop()();
+      this.waking = this.wakes.pop();
+      this.waking.check();
     }
+    this.waking = null;
+  }
+
+  /**
+   * Returns the event to which a monitor is reacting, if that has taken place at this time. One function can wait for
+   * several events of an instant, and then it is unknown which of them is meant.
+   */
+  private causeAt(time: Micros | undefined): number | undefined {
+    const { waking, view } = this;
+    if (waking === null) return time === view.now ? view.currentEvent : undefined;
+    const isRival = ({ check, at, event }: Wake): boolean =>
+      check === waking.check && at === time && event !== waking.event;
+    return waking.at !== time || this.wakes.items.some(isRival) ? undefined : waking.event;
   }
 
   /** Records a node's start, which exercises the built-in properties. */
@@ -270,6 +292,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       const version = view.version?.(node);
       return version === undefined ? [] : [[view.name(node), version] as const];
     });
+    const sinceEvent = 'sinceEvent' in detail ? detail.sinceEvent : this.causeAt(detail.since);
     const violation: Violation = {
       property: info.id,
       atMicros: view.now,
@@ -286,6 +309,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),
       ...(detail.subject === undefined ? {} : { subject: detail.subject }),
       ...(detail.since === undefined ? {} : { since: detail.since }),
+      ...(sinceEvent === undefined ? {} : { sinceEvent }),
       ...(detail.request === undefined ? {} : { request: detail.request }),
       ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
       ...(clues.length > 0 && { clues }),
@@ -335,8 +359,12 @@ export class PropertyChecker<T extends ProcessTypes> {
       violate: (property, detail) => {
         this.recordViolation(property, detail);
       },
-      measure: (name, value, endedAt) => this.measureLog.observe(name, value, false, endedAt),
-      measureOpen: (name, soFar) => this.measureLog.observe(name, soFar, true),
+      measure: (name, value, ended = this.view.now, began) => {
+        const { at, event } = typeof ended === 'number' ? { at: ended, event: this.causeAt(ended) } : ended;
+        this.measureLog.observe(name, { value, at, event, began });
+      },
+      measureOpen: (name, value, began) =>
+        this.measureLog.observe(name, { value, ...eventTimeOf(this.view), began, isOpen: true }),
       share: (name, right, n) => this.measureLog.count(name, right, n),
       onMeasure: (name, listener) => this.measureLog.listen(name, listener),
       measured: (name) => this.measureLog.soFar(name),
@@ -373,7 +401,10 @@ export class PropertyChecker<T extends ProcessTypes> {
         this.lastJump = jump;
         this.probes?.moveClocks(jump.by);
       },
-      wakeAt: (at, check = onWake) => this.wakes.add(Math.max(at, this.view.now), check),
+      wakeAt: (time, check = onWake) => {
+        const { at, event } = this.waking ?? eventTimeOf(this.view);
+        this.wakes.add(Math.max(time, this.view.now), { check, at, event });
+      },
     };
   }
 }

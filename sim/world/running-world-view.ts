@@ -47,6 +47,10 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
     return this.world.events;
   }
 
+  get currentEvent(): number | undefined {
+    return this.world.events > this.world.completedEvents ? this.world.events : undefined;
+  }
+
   get conditionVersion(): number {
     return this.world.conditionVersion;
   }

@@ -148,6 +148,7 @@ export class World<T extends ProcessTypes> {
     if (world.events >= this.stormWatch.dueAt) this.checkForStorm(this.stormWatch);
     if (world.events >= this.timerLoopWatch.dueAt) this.checkForStorm(this.timerLoopWatch);
     const stopped = world.recorder !== null && !world.recorder.end();
+    world.completedEvents = world.events;
     if (stopped || checker.endsRun) this.isOver = true;
   }
 
@@ -364,7 +365,7 @@ export class World<T extends ProcessTypes> {
     return this.checker.observed;
   }
 
-  /** Returns the highest observation of each measure, with its time. */
+  /** Returns the highest observation of each measure. */
   peaks(): PropertyChecker<T>['peaks'] {
     return this.checker.peaks;
   }

@@ -5,6 +5,7 @@ import type { YieldNow } from '../../host/slices.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { DecidingLines } from './deciding-line.ts';
+import { firstStepEntries } from './first-step.ts';
 import { idleTimerEntries } from './idle-timer.ts';
 import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
@@ -24,8 +25,8 @@ interface MissedWait {
 }
 
 /**
- * Finds the clues to where a wait got stuck: the branches of its request, or else a timer that did nothing,
- * and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
+ * Finds the clues to where a wait got stuck: the branches of its request, or else its first step and a timer that did
+ * nothing, and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
  */
 export async function explainWait(
   { spec, violation, subsystem, linesOf }: MissedWait,
@@ -51,24 +52,30 @@ export async function explainWait(
       return known.get(step) ?? [];
     },
   };
+  const lines = new DecidingLines(wait);
   const exact =
     request === null
-      ? {
-          title: 'A timer that last fired without sending anything or setting a timer',
-          entries: idleTimerEntries(wait, node, new DecidingLines(wait)),
-        }
-      : {
-          title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
-          entries: requestEntries(wait, request, new DecidingLines(wait)),
-        };
+      ? [
+          { title: 'The step from which the deadline counts', entries: firstStepEntries(wait, lines) },
+          {
+            title: 'A timer that last fired without sending anything or setting a timer',
+            entries: idleTimerEntries(wait, node, lines),
+          },
+        ]
+      : [
+          {
+            title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
+            entries: requestEntries(wait, request, lines),
+          },
+        ];
   const { property, message, expected, seen } = violation;
-  const located = exact.entries.filter(({ line }) => line !== undefined).length;
+  const located = exact.flatMap(({ entries }) => entries).filter(({ line }) => line !== undefined);
   const rare = {
     title: 'Code that ran during the wait or just before it, and rarely earlier',
-    entries: rareEntries(wait, [property, message, expected, seen].join(' '), exact.entries).slice(
+    entries: rareEntries(wait, [property, message, expected, seen].join(' '), located).slice(
       0,
-      MAX_LINES - located,
+      MAX_LINES - located.length,
     ),
   };
-  return [exact, rare].filter(({ entries }) => entries.length > 0);
+  return [...exact, rare].filter(({ entries }) => entries.length > 0);
 }

@@ -37,6 +37,8 @@ export interface StepLog {
   readonly steps: readonly LoggedStep[];
   /** The step that has received the request with which the wait began, if there is one. */
   readonly request: LoggedStep | null;
+  /** The step that has started the violation's clock, if a step has. */
+  readonly began: LoggedStep | null;
   /** The event number of the first step after the request that the log has dropped, or Infinity. */
   readonly firstDropped: number;
 }
@@ -51,7 +53,7 @@ const CHANGE_DEPTH = 3;
  */
 export async function logSteps(
   spec: RunSpec<ProcessTypes>,
-  { event: last, request: id, evidence = [] }: Violation,
+  { event: last, request: id, evidence = [], sinceEvent }: Violation,
   since: Micros,
   yieldNow: YieldNow,
   retention = RETENTION,
@@ -60,6 +62,7 @@ export async function logSteps(
   let limit = 2 * retention.latest;
   let firstDropped = Infinity;
   let request: LoggedStep | null = null;
+  let began: LoggedStep | null = null;
   const system = withObservedSteps(spec.system, (taken, cause, out, perform) => {
     const { view } = world;
     const effects: LoggedEffect[] = [];
@@ -92,15 +95,15 @@ export async function logSteps(
   /** By the event that has ended a save or a pause: the event of the step that it continues. */
   const continued = new Map<number, number>();
   const event = ({ n, e, cause }: TraceEvent): boolean => {
-    if (typeof cause !== 'number') return true;
-    const trigger = continued.get(cause) ?? cause;
-    if (e === 'durable' || e === 'resume') continued.set(n, trigger);
+    const trigger = typeof cause === 'number' ? (continued.get(cause) ?? cause) : null;
+    if (trigger !== null && (e === 'durable' || e === 'resume')) continued.set(n, trigger);
     else if (steps.at(-1)?.n === n) Object.assign(steps.at(-1) ?? {}, { trigger });
+    if (n === sinceEvent) began = steps.findLast((step) => step.n === (continued.get(n) ?? n)) ?? null;
     return true;
   };
   const world = createWorld({ ...spec, ...checks, system, trace: { event } });
   await runUntil(world, last, yieldNow);
-  return world.view.events < last ? null : { steps, request, firstDropped };
+  return world.view.events < last ? null : { steps, request, began, firstDropped };
 }
 
 /** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */

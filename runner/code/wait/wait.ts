@@ -22,7 +22,7 @@ export function isInvolved({ nodes }: Wait, node: string): boolean {
 }
 
 /** Whether an effect belongs to the subsystem of a wait. */
-function isEffectInScope({ subsystem }: Wait, effect: LoggedEffect): boolean {
+export function isEffectInScope({ subsystem }: Wait, effect: LoggedEffect): boolean {
   if (subsystem === undefined) return true;
   return 'payload' in effect ? subsystem.includes(effect.payload) : subsystem.timers.includes(effect.name);
 }

@@ -1,5 +1,6 @@
+import { eventTimeOf } from '../../../sim/index.ts';
 import type { LeaderlessSettings } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../sim/index.ts';
 import { goDuration } from '../../input/configuration/go-value.ts';
 import type { Observation } from './observation.ts';
 
@@ -20,8 +21,8 @@ export const GRACE: Micros = 1_000_000;
 export interface Episode {
   readonly node: number;
   readonly since: Micros;
-  /** The true time at which it began. */
-  readonly beganAt: Micros;
+  /** The true time and the event with which it began. */
+  readonly began: EventTime;
   /** Since when the controller has reported a leader, or null while it reports none. */
   leaderSince: Micros | null;
   /** The number of {@link LEVELS} that it has logged. */
@@ -109,7 +110,7 @@ export function followEpisodes(
     listener.onLeaderLost?.(node, hasEnded ? (episode ?? null) : null);
     if (hasEnded) hasEndedOne.add(node);
     if (episode === undefined || hasEnded) {
-      const start = { since: at, beganAt: world.now, isRepeated: hasEndedOne.has(node), hasFlapped: false };
+      const start = { since: at, began: eventTimeOf(world), isRepeated: hasEndedOne.has(node), hasFlapped: false };
       episode = { node, ...start, leaderSince: null, logged: 0, saveDelay: 0, ableSince: null, late: 0 };
       episodes.set(node, episode);
     } else {

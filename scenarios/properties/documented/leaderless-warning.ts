@@ -55,14 +55,15 @@ export function warnsWhenLeaderless(
 export function missingWarning(
   world: Observation,
   settings: LeaderlessSettings,
-  { node, logged, since, beganAt }: Readonly<Episode>,
+  { node, logged, since, began }: Readonly<Episode>,
 ): ViolationDetail {
   return {
     node,
     message: `${world.name(node)} logs no leaderless ${LEVELS[logged] ?? ''}, although it is running and knows no leader.`,
     expected: `that line after ${thresholdOf(settings, logged)} µs without a leader that stayed`,
     seen: `nothing after ${world.clock(node) - since} µs`,
-    since: beganAt,
+    since: began.at,
+    sinceEvent: began.event,
   };
 }
 

@@ -6,9 +6,10 @@ import { Memberships } from './memberships.ts';
 import type { Connection, Observation, Responses } from './observation.ts';
 import { Reachability, runs } from './reachability.ts';
 
-/** An expected status with the true time from which its limit counts. The object is replaced whenever that restarts. */
+/** An expected status with the true time and the event from which its limit counts. The object is replaced whenever that restarts. */
 export interface Expected extends ExpectedStatus {
   readonly since: Micros;
+  readonly sinceEvent: number | undefined;
   readonly limit: Micros;
 }
 
@@ -16,8 +17,9 @@ export interface Expected extends ExpectedStatus {
 export interface StatusRow {
   readonly observer: number;
   readonly subject: number;
-  /** The true time at which the period began. */
+  /** The true time and the event with which the period began. */
   readonly from: Micros;
+  readonly event: number | undefined;
   /** The row's status, and the controller's own observation. */
   readonly online: boolean;
   readonly local: boolean;
@@ -35,8 +37,8 @@ export interface Reach {
 /** The events of {@link StatusRows}. They follow all other events of their instant. */
 interface RowListener {
   onBegin?(row: StatusRow): void;
-  /** The period has ended, possibly with the run. */
-  onEnd?(row: StatusRow): void;
+  /** The period has ended, with an event or with the run. */
+  onEnd?(row: StatusRow, event?: number): void;
   /** A fault, a recovery, an election or a change of members has happened. */
   onDisturbance?(): void;
 }
@@ -47,6 +49,8 @@ interface Pair {
   connection?: Connection;
   expected?: Expected | undefined;
   row?: StatusRow | undefined;
+  /** The event of this instant that has changed the listed status, or else the expected one. */
+  changedIn?: number | undefined;
 }
 
 const instances = new WeakMap<Observation, StatusRows>();
@@ -63,7 +67,7 @@ export class StatusRows {
   private readonly pairs: Pair[][];
   /** The changes of this instant that the rows do not reflect yet. */
   private readonly changedLists = new Set<number>();
-  private isDisturbed = false;
+  private readonly disturbances = new Set<number | undefined>();
 
   private constructor(world: Observation) {
     this.world = world;
@@ -86,6 +90,9 @@ export class StatusRows {
         if (kind === 'leadership-gained') this.onMembersChanged();
       },
       onResponses: (node, before) => {
+        for (const [subject, pair] of (this.pairs[node] ?? []).entries())
+          if (rowOf(before, subject)?.online !== rowOf(world.responses(node), subject)?.online)
+            pair.changedIn = world.currentEvent;
         if (hasSameRoleAndMembers(before, world.responses(node))) this.onListChanged(node);
         else this.onMembersChanged();
       },
@@ -120,12 +127,12 @@ export class StatusRows {
 
   /** Takes in the changes of this instant. */
   refresh(): void {
-    const { isDisturbed } = this;
+    const isDisturbed = this.disturbances.size > 0;
     if (!isDisturbed && this.changedLists.size === 0) return;
     const observers = isDisturbed ? this.world.controllers : [...this.changedLists];
-    this.isDisturbed = false;
-    this.changedLists.clear();
     if (isDisturbed) this.renewExpectations();
+    this.disturbances.clear();
+    this.changedLists.clear();
     for (const observer of observers) this.readList(observer);
     if (isDisturbed) for (const listener of this.listeners) listener.onDisturbance?.();
   }
@@ -137,7 +144,7 @@ export class StatusRows {
 
   private onDisturbance(): void {
     this.refreshSoon();
-    this.isDisturbed = true;
+    this.disturbances.add(this.world.currentEvent);
   }
 
   private onListChanged(node: number): void {
@@ -146,7 +153,7 @@ export class StatusRows {
   }
 
   private refreshSoon(): void {
-    if (!this.isDisturbed && this.changedLists.size === 0)
+    if (this.disturbances.size + this.changedLists.size === 0)
       this.world.at(this.world.now, () => this.refresh());
   }
 
@@ -164,9 +171,17 @@ export class StatusRows {
         const restarts = next?.rule === 3 || (next?.rule === 2 && wasReset[subject] === true);
         if (!restarts && next?.rule === pair.expected?.rule) continue;
         const limit = next?.rule === 3 ? world.limits.partialPartition : world.limits.change;
-        pair.expected = next && { ...next, since, limit };
+        const sinceEvent = this.disturbanceOf(pair);
+        pair.expected = next && { ...next, since, sinceEvent, limit };
+        pair.changedIn ??= sinceEvent;
       }
     }
+  }
+
+  /** Returns the event of this instant that has changed a pair's own connection, or else the only disturbance. */
+  private disturbanceOf({ connection }: Pair): number | undefined {
+    if (this.disturbances.has(connection?.event)) return connection?.event;
+    return this.disturbances.size === 1 ? [...this.disturbances][0] : undefined;
   }
 
   /** Returns whether a connection of the node has broken and come back within this instant, by a reset or a restart. */
@@ -186,18 +201,19 @@ export class StatusRows {
     const responses = runs(world, observer) ? world.responses(observer) : undefined;
     for (const [subject, pair] of (this.pairs[observer] ?? []).entries()) {
       const listed = rowOf(responses, subject);
-      const { row, expected, reach } = pair;
+      const { row, expected, reach, changedIn: event } = pair;
+      pair.changedIn = undefined;
       const isSame = row?.online === listed?.online && row?.local === listed?.local;
       if (isSame && (row === undefined || (row.expected === expected && row.reach === reach))) continue;
       const shown = listed && { online: listed.online, local: listed.local };
-      this.replaceRow(pair, shown && { observer, subject, from: world.now, ...shown, expected, reach });
+      this.replaceRow(pair, shown && { observer, subject, from: world.now, event, ...shown, expected, reach }, event);
     }
   }
 
-  private replaceRow(pair: Pair, row: StatusRow | undefined): void {
+  private replaceRow(pair: Pair, row: StatusRow | undefined, event?: number): void {
     const before = pair.row;
     pair.row = row;
-    if (before !== undefined) for (const listener of this.listeners) listener.onEnd?.(before);
+    if (before !== undefined) for (const listener of this.listeners) listener.onEnd?.(before, event);
     if (row !== undefined) for (const listener of this.listeners) listener.onBegin?.(row);
   }
 }

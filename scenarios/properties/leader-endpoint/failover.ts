@@ -1,4 +1,5 @@
-import type { Micros } from '../../../sim/index.ts';
+import { eventTimeOf } from '../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../sim/index.ts';
 import { asBalancer, asController, asMember } from '../../nodes/raft-cluster/types.ts';
 import { Checker } from '../checker.ts';
 import type { NodeState } from '../cluster.ts';
@@ -24,11 +25,11 @@ export class FailoverTimer extends Checker {
   private leader = -1;
   private term = -1;
   private quorumSentAt: Micros = -1;
-  /** The last true time at which that leader is known to have been able to commit. */
-  private ableAt: Micros = 0;
+  /** The last event in which that leader is known to have been able to commit. */
+  private able: EventTime = { at: 0 };
   private isLeading = false;
-  /** By measure of the balancer that is running: the true time at which its failover began. */
-  private readonly open = new Map<string, Micros>();
+  /** By measure of the balancer that is running: the start of its failover. */
+  private readonly open = new Map<string, EventTime>();
 
   onStep(node: number, _before: unknown, after: NodeState): void {
     const state = asMember(after);
@@ -44,35 +45,35 @@ export class FailoverTimer extends Checker {
     }
     if (role.quorumSentAt <= this.quorumSentAt) return;
     this.quorumSentAt = role.quorumSentAt;
-    this.ableAt = this.view.now;
+    this.able = eventTimeOf(this.view);
   }
 
   /** The node has stopped, or no longer leads. */
   onStop(node: number): void {
     if (node !== this.leader || !this.isLeading) return;
     this.isLeading = false;
-    if (this.view.now - this.ableAt <= this.context.options.heartbeatInterval) this.ableAt = this.view.now;
+    if (this.view.now - this.able.at <= this.context.options.heartbeatInterval) this.able = eventTimeOf(this.view);
   }
 
   /** Records the failovers that the end of the run cuts short, with their times so far. */
   onEnd(): void {
     const hasNoLeader = this.leader >= 0 && (!this.isLeading || this.view.isPaused(this.leader));
     for (const name of ['failoverMs', ...(this.balancer < 0 ? [] : BALANCER_MEASURES)]) {
-      const since = this.open.get(name) ?? (hasNoLeader ? this.ableAt : undefined);
-      if (since !== undefined) this.report.measureOpen?.(name, this.millisSince(since));
+      const since = this.open.get(name) ?? (hasNoLeader ? this.able : undefined);
+      if (since !== undefined) this.report.measureOpen?.(name, Math.round((this.view.now - since.at) / 1000), since);
     }
   }
 
   private onFirstCommit(node: number, term: number): void {
     if (this.leader >= 0) {
-      this.report.measure('failoverMs', this.millisSince(this.ableAt));
-      for (const name of BALANCER_MEASURES) this.open.getOrInsert(name, this.ableAt);
+      this.measureSince('failoverMs', this.able);
+      for (const name of BALANCER_MEASURES) this.open.getOrInsert(name, this.able);
     }
     this.leader = node;
     this.term = term;
     this.isLeading = true;
     this.quorumSentAt = -1;
-    this.ableAt = this.view.now;
+    this.able = eventTimeOf(this.view);
     if (this.balancer >= 0) this.checkBalancer();
   }
 
@@ -90,11 +91,7 @@ export class FailoverTimer extends Checker {
 
   private end(name: string): void {
     const since = this.open.get(name);
-    if (since !== undefined) this.report.measure(name, this.millisSince(since));
+    if (since !== undefined) this.measureSince(name, since);
     this.open.delete(name);
-  }
-
-  private millisSince(time: Micros): number {
-    return Math.round((this.view.now - time) / 1000);
   }
 }

@@ -1,5 +1,6 @@
+import { eventTimeOf } from '../../../sim/index.ts';
 import type { HttpRequest } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../sim/index.ts';
 import { Checker } from '../checker.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Request, Response } from '../cluster.ts';
 import { always, declared, eventually } from '../declaration.ts';
@@ -8,6 +9,7 @@ import { expectedResponse, formatResponse } from './expected-response.ts';
 import { FailoverTimer } from './failover.ts';
 import { HealthCheckCounter } from './health-check-counter.ts';
 import { watchSharedBalancer } from './shared-balancer.ts';
+import { LongestWait } from '../measures/longest-wait.ts';
 
 const LEADER_ENDPOINT = declared({ tier: 'guarantee', subject: 'simulator' }, [
   {
@@ -83,22 +85,23 @@ class ExactEndpoint extends Checker {
  * waits at the end. Operators' requests are not measured, because other properties limit their duration.
  */
 class ClientWait extends Checker {
-  /** By request id: the true time at which the client was given the operation. */
-  private readonly open = new Map<number, Micros>();
-  private longest: Micros = -1;
+  /** By request id: when the client was given the operation. */
+  private readonly open = new Map<number, EventTime>();
+  private readonly longest = new LongestWait();
 
   onRequest(node: number, id: number, body: Request, _origin: number, sentAt: Micros): void {
     if (body.kind !== 'operation' || this.view.isMember(node)) return;
-    if (body.op === 'put' || body.op === 'cas' || body.op === 'get') this.open.set(id, sentAt);
+    if (body.op === 'put' || body.op === 'cas' || body.op === 'get') this.open.set(id, { at: sentAt, event: this.view.currentEvent });
   }
 
   onRespond(_node: number, id: number): void {
-    this.longest = Math.max(this.longest, this.view.now - (this.open.get(id) ?? Infinity));
+    const began = this.open.get(id);
+    if (began !== undefined) this.longest.add(began, eventTimeOf(this.view));
     this.open.delete(id);
   }
 
   onEnd(): void {
-    for (const at of this.open.values()) this.longest = Math.max(this.longest, this.view.now - at);
-    if (this.longest >= 0) this.report.measure('longestClientWaitMs', Math.round(this.longest / 1000));
+    for (const began of this.open.values()) this.longest.add(began, { at: this.view.now });
+    this.longest.measure(this.report, 'longestClientWaitMs');
   }
 }

@@ -1,6 +1,7 @@
+import { eventTimeOf } from '../../../sim/index.ts';
 import { leaseUntil } from '../../../core/raft/index.ts';
 import { isBlank } from '../../nodes/raft-cluster/types.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../sim/index.ts';
 import { entryWithin, leaderReturnsWithin } from '../bounds.ts';
 import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../tracking/log-reading.ts';
 import { hasWorkingMajority } from '../availability/majority.ts';
@@ -20,8 +21,8 @@ import type { RunningLeader } from '../tracking/leaders.ts';
  */
 export class LeaderLiveness extends Checker {
   private readonly isChecked = this.checksLiveness('leader-returns');
-  /** The true time at which the current period of constant conditions begins. It can be in the future. */
-  private since = 0;
+  /** The start of the current period of constant conditions. It can be in the future. */
+  private began: EventTime = { at: 0 };
   /** Whether that period has had a working leader, and whether a check in it has found none, so that the wait is worth measuring. */
   private hasLeader = false;
   private hasWaited = false;
@@ -29,19 +30,19 @@ export class LeaderLiveness extends Checker {
   onConditions(): void {
     if (!this.isChecked) return;
     // Delayed messages on ordered links are part of the change, so the period starts after them.
-    this.since = Math.max(this.view.now, this.connectivity.clearFrom);
+    const { clearFrom } = this.connectivity;
+    this.began = clearFrom > this.view.now ? { at: clearFrom } : eventTimeOf(this.view);
     this.hasLeader = false;
     this.hasWaited = false;
-    this.waits.start(this.expectLeader(this.since), 0);
+    this.waits.start(this.expectLeader(this.began.at), 0);
   }
 
   /** Looks for a working leader, unless the period has had one, and measures the wait for it. */
   check(): void {
-    const waited = this.view.now - this.since;
-    if (this.hasLeader || !this.isChecked || waited < 0) return;
+    if (this.hasLeader || !this.isChecked || this.view.now < this.began.at) return;
     this.hasLeader = leadersIn(this.view).some((each) => this.hasLease(each) && this.isEstablished(each));
     if (!this.hasLeader) this.hasWaited = true;
-    else if (this.hasWaited) this.report.measure('leaderReturnsMs', Math.round(waited / 1000));
+    else if (this.hasWaited) this.measureSince('leaderReturnsMs', this.began);
   }
 
   private *expectLeader(since: Micros): Wait {
@@ -62,10 +63,10 @@ export class LeaderLiveness extends Checker {
     this.report.exercise('leader-returns');
     if (this.hasLeader) return;
     this.violate('leader-returns', null, {
-      message: `There is no leader that commits, although nothing has changed for ${this.view.now - this.since} µs and a majority is connected.`,
+      message: `There is no leader that commits, although nothing has changed for ${this.view.now - since} µs and a majority is connected.`,
       expected: 'a leader with a lease, known to all members connected to it, that commits',
       seen: this.describe(),
-      since: this.since,
+      since,
     });
   }
 

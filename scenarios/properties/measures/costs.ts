@@ -1,4 +1,5 @@
-import type { Micros, NodeIndex } from '../../../sim/index.ts';
+import { eventTimeOf } from '../../../sim/index.ts';
+import type { EventTime, Micros, NodeIndex } from '../../../sim/index.ts';
 import { FaultPeriods } from '../../../sim/checks/service/fault-periods.ts';
 import { clientTerms } from '../../nodes/raft-cluster/client-terms.ts';
 import { asMember, isBlank } from '../../nodes/raft-cluster/types.ts';
@@ -35,8 +36,8 @@ export function costs(context: ClusterContext): ClusterFamily {
 /** Measures each period in which a running member knows no leader, even if it is cut short, and counts the warnings. */
 class LeaderlessTimes extends Checker {
   readonly stepsOf = ['raft'];
-  /** By node: the true time since which it has known no leader. */
-  private readonly since = new Map<NodeIndex, Micros>();
+  /** By node: the event since which it has known no leader. */
+  private readonly since = new Map<NodeIndex, EventTime>();
   private warnings = 0;
 
   onStep(node: NodeIndex, _before: unknown, after: ClusterTypes['State']): void {
@@ -48,14 +49,14 @@ class LeaderlessTimes extends Checker {
       !member.durable.removed &&
       member.configuration.members.some(({ id }) => id === node);
     if (!isLeaderless) this.onStop(node);
-    else if (!this.since.has(node)) this.since.set(node, this.view.now);
+    else if (!this.since.has(node)) this.since.set(node, eventTimeOf(this.view));
   }
 
   onStop(node: NodeIndex): void {
     const since = this.since.get(node);
     if (since === undefined) return;
     this.since.delete(node);
-    this.report.measure('leaderlessMs', Math.round((this.view.now - since) / 1000));
+    this.measureSince('leaderlessMs', since);
   }
 
   onNote(_node: NodeIndex, note: ClusterTypes['Note']): void {

@@ -1,5 +1,6 @@
+import { eventTimeOf, measureTime } from '../../../sim/index.ts';
 import type { MembershipNote } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { EventTime } from '../../../sim/index.ts';
 import type { ClusterMonitor, Member, Reporter, View } from '../cluster.ts';
 
 /**
@@ -7,22 +8,22 @@ import type { ClusterMonitor, Member, Reporter, View } from '../cluster.ts';
  * succeeds, until the node votes, or until it is rejected as initialized.
  */
 export function measureJoinTimes(view: View, report: Reporter): ClusterMonitor {
-  /** By node: the time of the first request for its current join. */
-  const requestedAt = new Map<number, Micros>();
-  /** By node: the time of the latest request for any join. */
-  const lastRequestedAt = new Map<number, Micros>();
-  /** By node: the time of the first request for the join that made it a member, until it becomes a voter. */
-  const joinedSince = new Map<number, Micros>();
+  /** By node: the first request for its current join. */
+  const requestedAt = new Map<number, EventTime>();
+  /** By node: the latest request for any join. */
+  const lastRequestedAt = new Map<number, EventTime>();
+  /** By node: the first request for the join that made it a member, until it becomes a voter. */
+  const joinedSince = new Map<number, EventTime>();
   /** The incarnations that have been committed as voters. */
   const voters = new Set<number>();
 
   function begin(node: number): void {
-    if (!requestedAt.has(node)) requestedAt.set(node, view.now);
-    lastRequestedAt.set(node, view.now);
+    if (!requestedAt.has(node)) requestedAt.set(node, eventTimeOf(view));
+    lastRequestedAt.set(node, eventTimeOf(view));
   }
 
-  function measure(name: string, since: Micros | undefined): void {
-    if (since !== undefined) report.measure(name, Math.round((view.now - since) / 1000));
+  function measure(name: string, since: EventTime | undefined): void {
+    if (since !== undefined) measureTime(report, name, since, eventTimeOf(view));
   }
 
   function end({ node, outcome }: Extract<MembershipNote, { kind: 'join-ended' }>): void {

@@ -1,4 +1,5 @@
-import type { Micros } from '../../../sim/index.ts';
+import { eventTimeOf, measureTime } from '../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../sim/index.ts';
 import { lengthOf } from '../../../sim/checks/service/client-waits.ts';
 import { Availability, clipped } from '../availability/availability.ts';
 import type { Period } from '../availability/availability.ts';
@@ -22,7 +23,7 @@ export class MajorityOutages implements ClusterMonitor {
   private readonly periods: readonly Period[];
   private hasHadLeader = false;
   /** The start of the current outage, or null if there is a majority. */
-  private lostAt: Micros | null = null;
+  private lost: EventTime | null = null;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
@@ -33,26 +34,25 @@ export class MajorityOutages implements ClusterMonitor {
     availability.onPeriod(() => this.onPeriod());
     for (const [whole, part] of FAILOVERS) {
       // A failover is recorded at its end.
-      report.onMeasure?.(whole, ({ value, isOpen }) => {
+      report.onMeasure?.(whole, ({ value, isOpen, began }) => {
         const rest = Math.max(0, value - Math.round(this.lostSince(view.now - value * 1000) / 1000));
-        if (isOpen === true) report.measureOpen?.(part, rest);
-        else report.measure(part, rest);
+        if (isOpen === true) report.measureOpen?.(part, rest, began);
+        else report.measure(part, rest, view.now, began);
       });
     }
   }
 
   onEnd(): void {
-    if (this.lostAt !== null)
-      this.report.measureOpen?.('majorityLostMs', Math.round((this.view.now - this.lostAt) / 1000));
+    const { lost, view } = this;
+    if (lost !== null) this.report.measureOpen?.('majorityLostMs', Math.round((view.now - lost.at) / 1000), lost);
   }
 
   private onPeriod(): void {
-    const { lostAt, view } = this;
+    const { lost, view } = this;
     const period = this.periods.at(-1);
     this.hasHadLeader ||= period?.hasLeader === true;
-    this.lostAt = this.hasHadLeader && period?.majority === 'broken' ? view.now : null;
-    if (lostAt !== null && lostAt < view.now)
-      this.report.measure('majorityLostMs', Math.round((view.now - lostAt) / 1000));
+    this.lost = this.hasHadLeader && period?.majority === 'broken' ? eventTimeOf(view) : null;
+    if (lost !== null && lost.at < view.now) measureTime(this.report, 'majorityLostMs', lost, eventTimeOf(view));
   }
 
   /** Returns the total time without a majority since a true time. */

@@ -13,7 +13,7 @@ export function measureWarningTimes(
     onWarning({ stated, episode, age, late }) {
       if (episode === null || stated?.level !== 0) return;
       report.measure('leaderlessWarningDelayMs', Math.round(late / 1000));
-      report.measure('leaderlessWarningMs', Math.round(age / 1000));
+      report.measure('leaderlessWarningMs', Math.round(age / 1000), world.now, episode.began);
       report.measure('leaderlessThresholdMs', Math.round(settings.warnAfter / 1000));
     },
   });

@@ -81,6 +81,10 @@ export class ScopedView implements View {
     return this.world.events;
   }
 
+  get currentEvent(): number | undefined {
+    return this.world.currentEvent;
+  }
+
   get conditionVersion(): number {
     return this.world.conditionVersion + this.moves;
   }

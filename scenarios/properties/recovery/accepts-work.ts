@@ -1,3 +1,4 @@
+import { eventTimeOf, measureTime } from '../../../sim/index.ts';
 import { violationOf } from '../../../sim/checks/acceptance/missed-goal.ts';
 import type { AcceptanceResult } from '../../../sim/checks/property/acceptance-result.ts';
 import { livenessExemptions } from '../bounds.ts';
@@ -65,7 +66,7 @@ function judge(result: AcceptanceResult, view: View, report: Reporter): void {
     report.share('acceptanceStepsDone', result.kind === 'completed' ? 1 : 0, 1);
     // After a quiet period, the monitor of `recovers` has measured the recovery.
     if (result.kind === 'completed' && result.step === 'recover' && view.plannedEnd === view.recoveryFrom)
-      report.measure('recoveryMs', Math.round((view.now - view.recoveryFrom) / 1000));
+      measureTime(report, 'recoveryMs', { at: view.recoveryFrom }, eventTimeOf(view));
     return;
   }
   const { measure, property } = GOALS.get(result.goal.name) ?? {};
@@ -75,5 +76,5 @@ function judge(result: AcceptanceResult, view: View, report: Reporter): void {
     // The first of the two that is selected fails.
     if (property !== undefined) report.violate(property, { ...violationOf(result), protects: ACCEPTS_WORK });
     report.violate(ACCEPTS_WORK, violationOf(result));
-  } else if (measure !== undefined) report.measure(measure, Math.round((view.now - result.since) / 1000));
+  } else if (measure !== undefined) measureTime(report, measure, { at: result.since }, eventTimeOf(view));
 }

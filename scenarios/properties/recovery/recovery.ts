@@ -1,5 +1,5 @@
 import { isMember } from '../../../core/raft/index.ts';
-import { MILLISECOND } from '../../../sim/index.ts';
+import { MILLISECOND, measureTime } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asImage } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
@@ -191,8 +191,8 @@ class RecoveryMonitor extends Checker {
       });
     reasons.push(...this.unserved.outstanding());
     if (reasons.length === 0) {
-      const took = this.time.from - view.recoveryFrom;
-      if (this.time.from >= 0) this.report.measure('recoveryMs', Math.round(took / 1000));
+      const at = this.time.from;
+      if (at >= 0) measureTime(this.report, 'recoveryMs', { at: view.recoveryFrom }, { at });
       return;
     }
     const balancer = describeIdleBalancer(view);

@@ -1,4 +1,4 @@
-import type { Micros } from '../../primitives/clock/micros.ts';
+import type { EventTime } from './event-time.ts';
 
 /** Summary statistics of a measure's observations. Percentiles use the nearest-rank method. */
 export interface Summary {
@@ -20,20 +20,18 @@ export interface Share {
 /** The result of a measure: summary statistics of its values, or a share of successes. */
 export type Measure = Summary | Share;
 
-/** One value of a measure, with the true time and the number of the event at which it was recorded. */
-export interface Observation {
+/** One value of a measure, with the time at which it has ended. */
+export interface Observation extends EventTime {
   readonly value: number;
-  readonly at: Micros;
-  readonly event: number;
+  /** The start of a measured time, if its monitor has named that. */
+  readonly began?: EventTime | undefined;
   /** Set if the value is only a lower bound; see `Reporter.measureOpen`. */
   readonly isOpen?: true;
 }
 
-/** The highest observation of a measure, and the true time at which it ended. */
-export interface Peak {
+/** The highest observation of a measure. */
+export interface Peak extends Observation {
   readonly measure: string;
-  readonly value: number;
-  readonly at: Micros;
 }
 
 /** A measure during a run. A share has no single observations. */
@@ -59,4 +57,14 @@ export function isShare(measure: Measure): measure is Share {
 /** Returns the share of `right` successes in `n` observations, or null if there are none. */
 export function shareOf(right: number, n: number): Share | null {
   return n === 0 ? null : { n, right, share: right / n };
+}
+
+/** Records the time from one event to another, in whole milliseconds. */
+export function measureTime(
+  report: { measure(name: string, value: number, ended: EventTime, began: EventTime): void },
+  name: string,
+  began: EventTime,
+  ended: EventTime,
+): void {
+  report.measure(name, Math.round((ended.at - began.at) / 1000), ended, began);
 }

@@ -6,6 +6,7 @@ import type { AcceptanceResult } from './acceptance-result.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
+import type { EventTime } from './event-time.ts';
 import type { Excuse, ExemptionStart, OpenExemption } from './excuse.ts';
 import type { Claim } from './claim.ts';
 
@@ -169,13 +170,13 @@ export interface Reporter {
   readonly counter?: (property: string) => Counter;
   /** Reports a violation. Unless it is accepted, the run ends after the current event, and no further one counts. */
   violate(property: string, violation: ViolationDetail): void;
-  /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. `endedAt` is the true time that reports link to, if that is not now. */
-  measure(name: string, value: number, endedAt?: Micros): void;
+  /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. Reports link to `ended`, which is the current event by default, and to `began`. */
+  measure(name: string, value: number, ended?: Micros | EventTime, began?: EventTime): void;
   /**
    * Records the length so far of an interval that is still open at the end of the run. It can miss an objective, but never
    * meet it.
    */
-  measureOpen?(name: string, soFar: number): void;
+  measureOpen?(name: string, soFar: number, began?: EventTime): void;
   /** Records `right` successes in `n` observations, which are summarized as `{ n, right, share }`. */
   share(name: string, right: number, n: number): void;
   /** Calls `listener` with each further observation of a measure, whichever monitor records it. */
@@ -289,8 +290,10 @@ export interface ViolationDetail {
    * their last steps. Default: whatever looks like a name in its texts.
    */
   readonly subject?: readonly string[];
-  /** For a missed deadline: the true time at which its clock started. Reports mark the event at that time. */
+  /** For a missed deadline: the true time at which its clock started. */
   readonly since?: Micros;
+  /** The number of the event that started it, which reports show. Default: the event at that time that has called `wakeAt` for this check. */
+  readonly sinceEvent?: number | undefined;
   /** The id of the request with which the wait began, as `onRequest` has it. Reports show what followed from it. */
   readonly request?: number;
   /** Observations that may explain the violation. A replay does not compare them. */

@@ -35,6 +35,8 @@ export interface Violation {
   readonly subject?: readonly string[];
   /** For a missed deadline: the true time at which its clock started, if the property states it. */
   readonly since?: Micros;
+  /** The number of the event that has started that clock, if it is known. */
+  readonly sinceEvent?: number;
   /** The id of the request with which the wait began, if the property names one. */
   readonly request?: number;
   /** The version that each upgradable node was running, by name. */

@@ -9,7 +9,7 @@ export class WakeList<T> {
   /** Entry `i` of the heap is element `i` of these three arrays, which have the same length. */
   private readonly times: Micros[] = [];
   private readonly orders: number[] = [];
-  private readonly items: T[] = [];
+  readonly items: T[] = [];
   private nextSequence = 0;
 
   /** The earliest requested time, or Infinity if there is none. */

@@ -11,6 +11,8 @@ export interface WorldView<T extends ProcessTypes> {
   readonly now: Micros;
   /** Number of events handled so far. */
   readonly events: number;
+  /** The number of the event that is being handled. Undefined between events, as in a wake-up or at the end of the run. */
+  readonly currentEvent?: number | undefined;
   readonly nodeCount: number;
   name(node: NodeIndex): string;
   isMember(node: NodeIndex): boolean;

@@ -118,7 +118,7 @@ export function checkMeasureObjective(info: PropertyInfo, report: Reporter): voi
   const worst = isLowerLimit(missed.limit.statistic) ? measured?.lowest : measured?.highest;
   const when = worst && {
     seen: `${detail.seen}; the worst of ${measured?.measure.n} was recorded at ${worst.at} µs`,
-    evidence: [worst.event],
+    ...(worst.event !== undefined && { evidence: [worst.event] }),
   };
   report.violate(info.id, { ...detail, ...when });
 }

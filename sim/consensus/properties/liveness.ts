@@ -202,8 +202,8 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
     if (last === null || vacancy === null) return;
     const length = (view.now - vacancy.since) / MILLISECOND;
     // The known part of a failover can miss an objective, but never meet it.
-    if (vacancy.hasUnknownStart) report.measureOpen?.(FAILOVER, length);
-    else report.measure(FAILOVER, length);
+    if (vacancy.hasUnknownStart) report.measureOpen?.(FAILOVER, length, { at: vacancy.since });
+    else report.measure(FAILOVER, length, view.now, { at: vacancy.since });
   }
 
   /** The target is the leader's own index: after a restart of all members, Raft commits nothing until the next entry. */
@@ -220,7 +220,7 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
         if (index < lag.index) continue;
         this.lags.delete(node);
         report.exercise(FOLLOWERS_CATCH_UP.id);
-        report.measure(CATCH_UP, (now - lag.since) / MILLISECOND);
+        report.measure(CATCH_UP, (now - lag.since) / MILLISECOND, now, { at: lag.since });
       }
       if (index < target) this.lags.set(node, { since: now, leader, index: target, dueAt: now + this.limit });
     }

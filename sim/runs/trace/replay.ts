@@ -164,17 +164,12 @@ function textOf(value: unknown): string {
   return JSON.stringify(toPortable(value));
 }
 
+/** The fields of a violation that a trace of an earlier release can lack. */
+const LATER_FIELDS = ['cause', 'remedy', 'pattern', 'protects', 'evidence', 'since', 'sinceEvent', 'request'] as const;
+
 /** Returns a violation without the optional fields that the recorded one lacks. */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy: hint, pattern, protects, since, request, evidence, ...common } = violation;
-  return {
-    ...common,
-    ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
-    ...(hint === undefined || recorded?.remedy === undefined ? {} : { remedy: hint }),
-    ...(pattern === undefined || recorded?.pattern === undefined ? {} : { pattern }),
-    ...(protects === undefined || recorded?.protects === undefined ? {} : { protects }),
-    ...(evidence === undefined || recorded?.evidence === undefined ? {} : { evidence }),
-    ...(since === undefined || recorded?.since === undefined ? {} : { since }),
-    ...(request === undefined || recorded?.request === undefined ? {} : { request }),
-  };
+  const kept = { ...violation };
+  for (const field of LATER_FIELDS) if (recorded?.[field] === undefined) delete kept[field];
+  return kept;
 }

@@ -47,8 +47,9 @@ export class WorldState<T extends ProcessTypes> {
   readonly orphans = new Map<number, { readonly node: number; readonly origin: number }>();
   /** The true time, in microseconds since the start of the run. */
   now: Micros = 0;
-  /** Number of events handled. */
+  /** Number of events handled, with and without the current one. */
   events = 0;
+  completedEvents = 0;
   /** Number of disks that faults have wiped or corrupted. */
   lostDisks = 0;
   /** See {@link WorldView.conditionVersion}. */

@@ -86,7 +86,7 @@ class OneCluster extends Checker {
     this.memberships.add(`${node}/${cluster}`);
     if (this.clusters.has(cluster)) return;
     if (this.clusters.size === 0 && this.quorum > 0)
-      this.report.measure('foundedMs', Math.round(this.view.now / 1000));
+      this.measureSince('foundedMs', { at: 0 });
     const isRequested = this.byOperators.has(cluster);
     const known = isRequested && was !== undefined ? knownCluster(was) : 0;
     if (!isRequested) this.checkUnrequested(node, cluster);

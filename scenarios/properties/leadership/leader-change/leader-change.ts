@@ -1,3 +1,4 @@
+import { eventTimeOf } from '../../../../sim/index.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import type { Fault, Micros } from '../../../../sim/index.ts';
 import { memberNodes } from '../../../observers/facts/members.ts';
@@ -16,6 +17,7 @@ import { Leaders } from '../../tracking/leaders.ts';
 import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';
 import type { ClientRequest, RequestListener } from '../../tracking/open-requests.ts';
 import { Checker } from '../../checker.ts';
+import { LongestWait } from '../../measures/longest-wait.ts';
 
 const LEADER_CHANGE = declared({ tier: 'guarantee', subject: 'cluster' }, [
   eventually(
@@ -44,8 +46,8 @@ interface Change {
   readonly bounds: ServiceBounds;
   /** The true time from which the balancer routes to the new leader, or Infinity until that is elected. */
   routedAt: Micros;
-  /** The longest time that an operation has taken, including its wait in the client's queue, or -1. */
-  longestWait: Micros;
+  /** The longest time that an operation has taken, including its wait in the client's queue. */
+  readonly longestWait: LongestWait;
   /** Whether the crashed leader has started again. The bounds then no longer apply, but the waits are still measured. */
   hasReturned: boolean;
 }
@@ -118,7 +120,7 @@ class LeaderChangeMonitor extends Checker implements RequestListener {
     if (outcome === null || !this.waitingSince.has(request.client)) return;
     const { change } = this;
     if (isReadOrWrite(request)) {
-      if (change !== null) change.longestWait = Math.max(change.longestWait, this.view.now - request.at);
+      change?.longestWait.add({ at: request.at }, eventTimeOf(this.view));
       // Any other outcome is a response of the leader, or ends an operator's action that has held up the client.
       if ('reason' in outcome && outcome.reason !== 'SESSION_EXPIRED') return;
     }
@@ -154,8 +156,8 @@ class LeaderChangeMonitor extends Checker implements RequestListener {
     if (change === null || change.routedAt > this.view.now) return;
     // The oldest open request comes first. It may have waited longer than any that has ended.
     const oldest = this.requests.find((each) => isReadOrWrite(each) && this.isBehindBalancer(each));
-    const wait = Math.max(change.longestWait, oldest === undefined ? -1 : this.view.now - oldest.at);
-    if (wait >= 0) this.report.measure(CAUSES[change.cause].measure, Math.round(wait / 1000));
+    if (oldest !== undefined) change.longestWait.add({ at: oldest.at }, { at: this.view.now });
+    change.longestWait.measure(this.report, CAUSES[change.cause].measure);
   }
 
   private isBehindBalancer({ client }: ClientRequest): boolean {
@@ -198,7 +200,7 @@ class LeaderChangeMonitor extends Checker implements RequestListener {
       at: view.now,
       bounds,
       routedAt: Infinity,
-      longestWait: -1,
+      longestWait: new LongestWait(),
       hasReturned: false,
     };
   }

@@ -1,5 +1,5 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
-import { SECOND } from '../../../../sim/index.ts';
+import { SECOND, measureTime } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import { Checker, familyOf } from '../../checker.ts';
@@ -180,7 +180,7 @@ export class EvictionMonitor extends Checker {
     else if (this.checkAge(leader, member)) {
       this.report.exercise('evicts');
       const since = Math.max(heard?.at ?? 0, this.leases.sinceOf(leader));
-      this.report.measure('evictionMs', Math.round((at - since) / 1000));
+      measureTime(this.report, 'evictionMs', { at: since }, { at, event: this.view.currentEvent });
     }
   }
 

@@ -1,6 +1,7 @@
+import { measureTime } from '../../../../sim/index.ts';
 import type { ClientRequest } from '../../../../core/controller/index.ts';
 import type { LogIndex } from '../../../../core/raft/index.ts';
-import type { Micros } from '../../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../../sim/index.ts';
 
 import { FORWARDED_WITHIN } from '../../bounds.ts';
 import type { Payload } from '../../cluster.ts';
@@ -33,8 +34,7 @@ interface OpenRequest {
   forwardedAt: Micros;
   /** The leader to which this member has forwarded it, or -1. */
   forwardedTo: number;
-  /** The true time of its arrival. */
-  readonly arrivedAt: Micros;
+  readonly arrival: EventTime;
   /** The true time of its arrival or, if it is later, of the leader's response. */
   since: Micros;
 }
@@ -68,10 +68,10 @@ export class ClientRequests {
     const arrived = request === null ? null : this.add(step, request);
     const relayed = receivedIn(step, 'forward-response');
     if (relayed !== undefined) this.onLeaderResponse(step, relayed.response);
-    for (const { id, at, body } of step.responses) {
+    for (const { id, at, event, body } of step.responses) {
       const ended = this.onResponse(step, body, (each) => each.id === id);
       if (ended !== null && body.kind === 'result')
-        this.verdicts.report.measure('writeMs', Math.round((at - ended.arrivedAt) / 1000));
+        measureTime(this.verdicts.report, 'writeMs', ended.arrival, { at, event });
     }
     for (const { to, kind, message } of step.sent) {
       if (kind !== 'forward-response') continue;
@@ -86,7 +86,7 @@ export class ClientRequests {
     for (const each of this.open) this.checkWaiting(step, each, leadership);
   }
 
-  private add({ request: id, from, at }: Step, { kind, tag }: ClientRequest): OpenRequest {
+  private add({ request: id, from, at, event }: Step, { kind, tag }: ClientRequest): OpenRequest {
     const property = kind === 'read' ? 'reads-are-prompt' : 'writes-are-prompt';
     const added: OpenRequest = {
       property,
@@ -98,7 +98,7 @@ export class ClientRequests {
       index: -1,
       forwardedAt: -1,
       forwardedTo: -1,
-      arrivedAt: at,
+      arrival: { at, event },
       since: at,
     };
     this.open.push(added);

@@ -55,7 +55,7 @@ export class StepRecorder implements ClusterMonitor {
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    this.steps[node]?.responses.push({ id, at: this.view.now, body });
+    this.steps[node]?.responses.push({ id, at: this.view.now, event: this.view.events, body });
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {

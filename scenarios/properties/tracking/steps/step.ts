@@ -1,5 +1,5 @@
 import type { ControllerMessage, ControllerState } from '../../../../core/controller/index.ts';
-import type { Micros } from '../../../../sim/index.ts';
+import type { EventTime, Micros } from '../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../../cluster.ts';
 import type { Timer } from '../../steps/step.ts';
@@ -40,8 +40,8 @@ export interface Step {
   was: ControllerState | undefined;
   is: ControllerState | undefined;
   sent: Sent[];
-  /** The responses to requests, each with the true time at which it left. */
-  responses: { readonly id: number; readonly at: Micros; readonly body: ClusterTypes['Response'] }[];
+  /** The responses to requests, each with the event in which it left. */
+  responses: (EventTime & { readonly id: number; readonly body: ClusterTypes['Response'] })[];
   /** Each save, with the image that it has replaced. */
   saves: { readonly before: ClusterTypes['Durable'] | undefined; readonly after: ClusterTypes['Durable'] }[];
   notes: ClusterTypes['Note'][];
