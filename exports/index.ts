@@ -189,6 +189,7 @@ export type {
 
 // Monitors.
 export type {
+  EventTime,
   Headline,
   Monitor,
   PropertyFamily,

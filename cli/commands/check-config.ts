@@ -52,10 +52,12 @@ export function checkConfig(
     const summary = (start ?? purpose)?.summary;
     const head = `${label}  ${[file, ...moreFiles].join(', ')}${summary === undefined ? '' : `: ${summary}`}`;
     const notes = ignored.length === 0 ? [] : ['', ...notesOf(file, ignored)];
+    // The defaults are those of a cluster.
+    const shown = start?.outcome === 'alone' ? lines.filter(({ stated }) => stated) : lines;
     show.lines(
       show.quiet
         ? [head]
-        : [head, ...notes, '', ...table(lines, show), ...(advice === undefined ? [] : ['', advice])],
+        : [head, ...notes, '', ...table(shown, show), ...(advice === undefined ? [] : ['', advice])],
     );
   }
   return exitCodeOfVerdict(verdict, show.requiresComplete);

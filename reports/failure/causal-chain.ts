@@ -85,7 +85,9 @@ export function causalChain(
       : subsystemSteps(selection, fields, vocabulary);
   // A run has one recovery, so a wait that begins at its time is a wait for that.
   const start = events.find(({ n, e, t }) =>
-    violation.sinceEvent === undefined ? e === 'recovery' && t === violation.since : n === violation.sinceEvent,
+    violation.sinceEvent === undefined
+      ? e === 'recovery' && t === violation.since
+      : n === violation.sinceEvent,
   );
   const [startStep] = run.containing([start?.n ?? -1]);
   const own = [
@@ -191,7 +193,9 @@ function rankedIfUnrelated(step: ChainStep): ChainStep {
 /** Marks the step that has these events, from which a missed deadline was counted. It is then never grouped or omitted. */
 function withClockStart(steps: readonly ChainStep[], events: readonly TraceEvent[]): readonly ChainStep[] {
   const start = steps.find((step) => events.some(({ n }) => n === step.n));
-  return steps.map((step) => (step === start ? { ...step, startsClock: true, rank: 0, isEvidence: true } : step));
+  return steps.map((step) =>
+    step === start ? { ...step, startsClock: true, rank: 0, isEvidence: true } : step,
+  );
 }
 
 /** Returns the one line for the wait between the last step that matters and the violation. */

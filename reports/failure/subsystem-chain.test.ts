@@ -190,15 +190,16 @@ describe('the chain within a subsystem', () => {
   it.each([
     [1, [1]],
     [2, [2]],
-    [3, []],
-  ])('marks a change or fault from which a deadline counts: event %i', (n, marked) => {
+    [3, [3]],
+    [undefined, []],
+  ])('marks only the recorded event from which a deadline counts: event %s', (n, marked) => {
     const steps = [
       timer('a', 'noise', { x: '1' }),
       { e: 'fault', fault: { kind: 'isolate', node: 'b' } },
       timer('c', 'noise', { x: '1' }),
       LAST,
     ];
-    const chain = chainOf(steps, { since: at(n), atMicros: at(9) });
+    const chain = chainOf(steps, { since: at(n ?? 1), sinceEvent: n, atMicros: at(9) });
     expect(
       chain
         .filter(({ words, isEvidence }) => isEvidence === true && words.endsWith('counts from here'))

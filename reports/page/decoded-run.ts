@@ -35,9 +35,6 @@ export interface DecodedRun {
   readonly logs: NonNullable<PageHead['logs']>;
   readonly faults: readonly PageFault[];
   readonly peaks: NonNullable<PageHead['peaks']>;
-  readonly messageKinds: readonly string[];
-  /** By event: the position of the kind of its message in `messageKinds`, or −1 if it receives none. */
-  readonly messageOf: Int32Array;
   /** Returns the history that has the fields of an event's message, at that event. Null if it receives none. */
   fieldsOf(n: number): ValueHistory | null;
   readonly eventCount: number;
@@ -147,8 +144,6 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     causes,
     states,
     peaks: head.peaks ?? [],
-    messageKinds: head.messageKinds,
-    messageOf,
     fieldsOf: (n) => histories.get(channelOf(n)) ?? null,
     texts,
     eventsWithTexts(marked) {

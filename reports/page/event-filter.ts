@@ -6,7 +6,6 @@ import { EVENT_KINDS } from './page-data.ts';
 export interface EventFilter {
   readonly node: string;
   readonly kind: string;
-  readonly message: string;
   /** The first and last time, as {@link microsIn} reads them. */
   readonly from: string;
   readonly to: string;
@@ -14,7 +13,7 @@ export interface EventFilter {
 }
 
 /** The filter that lists all events. */
-export const NO_FILTER: EventFilter = { node: '', kind: '', message: '', from: '', to: '', words: '' };
+export const NO_FILTER: EventFilter = { node: '', kind: '', from: '', to: '', words: '' };
 
 /** The texts of a run in lower case, with the words that the page prints for an event outside its description. */
 interface SearchIndex {
@@ -43,7 +42,6 @@ export function filteredEvents(run: DecodedRun, filter: EventFilter): Int32Array
   const choices = [
     [filter.node, run.nodes.map(({ name }) => name), run.nodeOf],
     [filter.kind, EVENT_KINDS as readonly string[], run.kinds],
-    [filter.message, run.messageKinds, run.messageOf],
   ] as const;
   let events: Int32Array = found.subarray(0, count);
   for (const [chosen, names, column] of choices)

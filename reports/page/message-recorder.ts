@@ -10,7 +10,7 @@ export class MessageRecorder {
   /** The number of recorded changes of all fields. */
   changes = 0;
   /** The distinct kinds of message. */
-  readonly kinds = new StringTable();
+  private readonly kinds = new StringTable();
   /** Successive messages of one kind between two nodes differ in few fields, so only their changes are stored. */
   private readonly channels = new Map<string, StateHistory>();
   private readonly values: StringTable;

@@ -167,8 +167,6 @@ export interface PageHead {
   readonly values: readonly string[];
   /** Absent if nothing was logged. */
   readonly logs?: PageLogs;
-  /** The kinds of message. The column `message` has the position of an event's kind plus 1, or 0 if it receives none. */
-  readonly messageKinds: readonly string[];
   /** The highest observation of each measure. Absent if the run was not repeated. */
   readonly peaks?: readonly Peak[];
   readonly eventCount: number;

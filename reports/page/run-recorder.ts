@@ -165,7 +165,6 @@ export class RunRecorder<T extends ProcessTypes> {
         texts: this.texts.texts,
         values: this.values.texts,
         ...(logs.lines.length === 0 ? {} : { logs }),
-        messageKinds: this.messages.kinds.texts,
         ...(peaks && { peaks }),
         eventCount: this.times.length - 1,
         ...(this.view === null ? { statesUntil: 0 } : {}),

@@ -26,14 +26,13 @@ export function formatMissedFeatures(features: readonly FeatureRuns[]): string |
 export function formatActivity(activity: readonly Activity[]): string | null {
   const phrases = activity
     .filter(({ times, measure }) => times > 0 && measure === undefined)
-    .map(({ name, plural, times, failed, maxMs }) => {
+    .map(({ name, plural, times, failed, maxMs, remark }) => {
       // A correct system rejects many of these requests, so the others are not called failures.
       const granted = failed === undefined || failed === 0 ? '' : ` (${count(times - failed)} granted)`;
       const length = maxMs === undefined ? '' : ` in ${times === 1 ? '' : '≤ '}${duration(maxMs)}`;
-      // A checklist counts joins too, but also those that no operator has requested.
       const counted =
         failed === undefined ? formatCount(times, name, plural) : formatCount(times, `${name} request`);
-      return `${counted}${length}${granted}`;
+      return `${counted}${remark === undefined ? '' : ` ${remark}`}${length}${granted}`;
     });
   return phrases.length === 0 ? null : phrases.join(', ');
 }

@@ -54,11 +54,11 @@ const deadline: PropertyFamily<Types> = {
   name: 'deadline',
   properties: [{ id: 'in-time', sentence: 'Bob warns in time.', requirements: [], kind: 'eventually' }],
   monitor(view, report) {
-    let since: number | undefined;
+    let start: { since: number; sinceEvent: number } | undefined;
     report.wakeAt(4 * SECOND + 1);
     return {
       onStep(node, _before, after) {
-        if (node === 1 && after.armedAt >= 0) since ??= view.now;
+        if (node === 1 && after.armedAt >= 0) start ??= { since: view.now, sinceEvent: view.events };
       },
       onWake() {
         report.violate('in-time', {

@@ -280,6 +280,52 @@ describe('a wake-up', () => {
   });
 });
 
+describe('the event that has started a clock', () => {
+  /** Both nodes start at time 0, in the events 1 and 2. */
+  const sinceEventOf = (monitor: MonitorOf): number | undefined =>
+    runScripted({ ...oneWord, families: [family(['late'], monitor)] }).result.violation?.sinceEvent;
+  const miss = (report: Reporter, since = 0): void => report.violate('late', { ...wrong, since });
+
+  it.each([0, 1])('is the one that has requested the check, also through other wake-ups: node %i', (late) => {
+    const event = sinceEventOf((_view, report) => ({
+      onStart: (node) =>
+        report.wakeAt(2_000, () => report.wakeAt(3_000, () => node === late && miss(report))),
+    }));
+    expect(event).toBe(late + 1);
+  });
+
+  it('is unknown if one function waits for several events of that time', () => {
+    const event = sinceEventOf((_view, report) => ({
+      onStart: () => report.wakeAt(2_000),
+      onWake: () => miss(report),
+    }));
+    expect(event).toBeUndefined();
+  });
+
+  it('is unknown if the check was requested at another time', () => {
+    const event = sinceEventOf((_view, report) => ({
+      onDeliver: () => report.wakeAt(2_000, () => miss(report)),
+    }));
+    expect(event).toBeUndefined();
+  });
+});
+
+it('gives a measure the current event as its end, and none in a later wake-up or at the end of the run', () => {
+  const ends: (number | undefined)[] = [];
+  const monitor: MonitorOf = (_view, report) => {
+    report.onMeasure?.('wait', ({ event }) => void ends.push(event));
+    return {
+      onDeliver() {
+        report.measure('wait', 1);
+        report.wakeAt(2_000, () => report.measure('wait', 2));
+      },
+      onEnd: () => report.measure('wait', 3),
+    };
+  };
+  runScripted({ ...oneWord, families: [family(['timed'], monitor)] });
+  expect(ends).toEqual([3, undefined, undefined]);
+});
+
 describe('no-crash', () => {
   it('is violated by a process that throws, with its message, and the simulator survives', () => {
     const { result } = runScripted({

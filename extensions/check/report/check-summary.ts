@@ -27,9 +27,9 @@ const MAX_ENTRIES = 3;
 
 /** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
-  const { checkedRoutes, unchecked, probes } = report;
+  const { checkedRoutes, unchecked, untestedRoutes = [], probes } = report;
   if (checkVerdict(report).isComplete) return ` in ${formatCount(checkedRoutes.length, 'route')}`;
-  const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
+  const routes = formatCount(checkedRoutes.length + unchecked.length + untestedRoutes.length, 'route');
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
   return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
 }

@@ -52,6 +52,8 @@ export function startOnce(system: DefinedSystem): Promise<FirstStart> {
       return failed(messageOf(error));
     }
     if (port !== null) return { port };
+    const { violation } = world.result();
+    if (end === null && violation !== null) return failed(`it crashes: ${violation.message}`);
     if (end === null) return failed(`it listens on no port after ${START_MICROS / SECOND} s`);
     return failed(`it exits with code ${end.exitCode}${end.error === null ? '' : `: ${end.error.message}`}`);
   });

@@ -107,7 +107,7 @@ async function writeSystem(host: SetupHost, testCommand: string, learn?: Learn):
   for (const candidate of candidates) {
     try {
       write(candidate, host);
-      const setup = await startSimulated(host, candidate);
+      const setup = await startSimulated(host, candidate, failures);
       if (observed !== null) expectCurrentBuild(observed.build, setup.loaded, host.directory);
       host.progress.notes(described(candidate, observed !== null));
       return announced(setup, host);
@@ -183,7 +183,9 @@ async function observeStart(
       progress.status(`Starting '${command}' once, against temporary servers`);
       const started = await startForReal(command, databases, { directory, variables, port: guess.port });
       if ('command' in started) return { observed: started, failures: [] };
-      failures.push(`On the real machine, ${started.problem}.`, ...started.output);
+      // Two scripts mostly fail with the same error.
+      const output = started.output.filter((line) => !failures.includes(line));
+      failures.push(`On the real machine, ${started.problem}.`, ...output);
     }
   } catch (error) {
     // Other platforms run no command of the project, and keep to the guess.
@@ -220,8 +222,12 @@ export function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE
   );
 }
 
-/** Loads the system and starts its service. If `guess` has written it with another port, that is corrected. */
-async function startSimulated(host: SetupHost, guess: Guess | null): Promise<ServiceSetup> {
+/** Loads the system and starts its service. If `guess` has written it with another port, that is corrected. An error omits the `shown` lines. */
+async function startSimulated(
+  host: SetupHost,
+  guess: Guess | null,
+  shown: readonly string[] = [],
+): Promise<ServiceSetup> {
   const load = (): Promise<LoadedSystem> =>
     loadSystem(`./${SYSTEM_FILE}`, host.directory).catch((error: unknown) => {
       throw error instanceof CommandError ? error.withNote(CORRECT_IT) : error;
@@ -230,7 +236,7 @@ async function startSimulated(host: SetupHost, guess: Guess | null): Promise<Ser
   const start = await startOnce(loaded.system);
   if (start.port === null)
     throw new CommandError('system', `the service does not start: ${start.problem}`, {
-      notes: [...start.log.map((line) => `  ${line}`), CORRECT_IT],
+      notes: [...start.log.map((line) => `  ${line}`).filter((line) => !shown.includes(line)), CORRECT_IT],
     });
   const { port } = start;
   if (guess === null || guess.port === port) return { systemFile: SYSTEM_FILE, loaded, port, guess };

@@ -63,6 +63,6 @@ function missingListeners(emitter: string, stack: string): string {
     return "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use";
   const program = currentProgramOrNull();
   return emitter === 'Client' && program !== null && poolsOf(program).some(({ name }) => name === 'pg')
-    ? "client.on('error', …), which a pool needs as pool.on('connect', (client) => client.on('error', …))"
+    ? "pool.on('connect', (client) => client.on('error', …)), or client.on('error', …) outside a pool"
     : "on('error', …) to it";
 }

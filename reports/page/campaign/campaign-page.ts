@@ -1,9 +1,12 @@
+import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
+import { measureFormatOf } from '../../../sim/format/text/measure-name.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import { capitalize, count, formatCount, duration } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS, checklistEntries } from '../../checklist/checklist-entries.ts';
 import { formatInjected, formatPhases } from '../../checklist/injected.ts';
-import { runCommand } from '../../rerun.ts';
+import { pageCommand, runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import type { Seed } from '../../seed.ts';
 import { campaignVerdictLine } from '../../terminal/campaign-report.ts';
@@ -16,7 +19,7 @@ import { escapeHtml, pageOpening } from '../html.ts';
 import { CAMPAIGN_STYLE } from './campaign-style.ts';
 import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
-import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
+import { collapsed, coverageTable, measureTables, propertyTable, table } from './tables.ts';
 import { formatAbsent, formatAccepted } from '../../text/accepted-texts.ts';
 import { formatExpectedService } from '../../text/expected-service.ts';
 import { formatActivity, formatDurations, formatMissedFeatures } from '../../text/totals.ts';
@@ -55,11 +58,12 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
     ...section('Accepted failures', accepted(summary)),
     ...limitCharts(summary, parts.properties),
     ...section('What the runs did', counts(summary)),
-    ...section('Warnings', warnings(summary)),
     ...section('Seeds', seedGrid(summary, parts.linkTo)),
     ...section('Measures', measureTables(summary, parts.properties)),
+    ...section('Warnings', warnings(summary)),
     ...section('Coverage', coverageTable(summary)),
     ...section('All properties', propertyTable(summary, parts.properties)),
+    ...section('Seeds with the highest values', highestValues(summary, parts)),
     ...section('Seeds that took the longest to simulate', slowest(parts)),
     '</main>',
     '',
@@ -77,10 +81,11 @@ function accepted(summary: CampaignSummary): string[] {
 }
 
 function warnings({ attention }: CampaignSummary): string[] {
-  return campaignWarnings(attention).map(
+  const all = campaignWarnings(attention).map(
     ({ what, details = [] }) =>
       `<p>${escapeHtml(what)} <span class="soft">${escapeHtml(details.join(' '))}</span></p>`,
   );
+  return collapsed(formatCount(all.length, 'warning'), all);
 }
 
 function counts(summary: CampaignSummary): string[] {
@@ -96,7 +101,11 @@ function counts(summary: CampaignSummary): string[] {
     Exempt: unwrapped(exemptionLines(summary.properties)).join('; ') || null,
   };
   return Object.entries(facts).flatMap(([name, text]) =>
-    text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],
+    text === null
+      ? []
+      : [
+          `<p><span class="soft">${name}:</span> ${name === 'Durations' ? withSeedLinks(text) : escapeHtml(text)}</p>`,
+        ],
   );
 }
 
@@ -117,9 +126,28 @@ function header(summary: CampaignSummary): string[] {
 function checklist(summary: CampaignSummary): string[] {
   const items = checklistEntries(summary.checklist).map(
     ({ status, title, text }) =>
-      `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escapeHtml(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${escapeHtml(text)}</span></li>`,
+      `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escapeHtml(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${withSeedLinks(text)}</span></li>`,
   );
   return items.length === 0 ? [] : ['<ul class="checklist" aria-label="Properties">', ...items, '</ul>'];
+}
+
+/** Escapes a text, and links the seeds in which it says that a maximum occurred. */
+function withSeedLinks(text: string): string {
+  return escapeHtml(text).replace(/(?<=max in |\()seed (\d+)/g, '<a href="#seed-$1">$&</a>');
+}
+
+/** Lists each seed that has had the maximum of a measure, with those values and the command that writes its page. */
+function highestValues({ measures, seedsOfMax }: CampaignSummary, { rerun }: CampaignPageParts): string[] {
+  const seeds = groupBy(Object.entries(seedsOfMax), ([, seed]) => String(seed)).map((alike) => {
+    const [[, seed]] = alike;
+    const values = alike.flatMap(([name]) => {
+      const [measure, { label, format }] = [measures[name], measureFormatOf(name)];
+      return measure === undefined || isShare(measure) ? [] : [`${label}: ${format(measure.max)}`];
+    });
+    const command = pageCommand(seed, rerun) ?? runCommand(seed, rerun);
+    return `<p id="seed-${Number(seed)}">${escapeHtml(`Seed ${seed}: ${values.join('; ')}`)}<br><code>${escapeHtml(command)}</code></p>`;
+  });
+  return collapsed(formatCount(seeds.length, 'seed'), seeds);
 }
 
 function slowest({ slowest: seeds, rerun }: CampaignPageParts): string[] {

@@ -16,6 +16,7 @@ h3 { font-size: 14px; margin: 0; }
 p { margin: 4px 0; }
 small, .soft, .about, .legend, th { color: var(--soft); font-weight: 400; }
 a { color: var(--accent); }
+:target { background: var(--panel); outline: 2px solid var(--accent); }
 code { font: 12px ui-monospace, 'DejaVu Sans Mono', Menlo, Consolas, monospace; color: var(--soft); }
 summary { cursor: pointer; }
 .about strong { margin-right: 6px; }

@@ -113,7 +113,8 @@ export function propertyTable({ properties }: CampaignSummary, infos: readonly P
   );
 }
 
-function collapsed(summary: string, lines: readonly string[]): string[] {
+/** Returns lines that the reader can unfold, or none if there are none. */
+export function collapsed(summary: string, lines: readonly string[]): string[] {
   return lines.length === 0
     ? []
     : [`<details><summary>${escapeHtml(summary)}</summary>`, ...lines, '</details>'];

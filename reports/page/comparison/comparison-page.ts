@@ -20,6 +20,7 @@ import {
 import type { Comparison, ComparisonCell, ComparisonRow } from '../../comparison/comparison.ts';
 import { formatInvalidRows, formatRowWarnings } from '../../comparison/row-warnings.ts';
 import { runCommand } from '../../rerun.ts';
+import type { Rerun } from '../../rerun.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
 import { CAMPAIGN_STYLE } from '../campaign/campaign-style.ts';
 import { table } from '../campaign/tables.ts';
@@ -29,7 +30,6 @@ import { measureChart } from './measure-chart.ts';
 const STYLE = `
 .answer { font-size: 16px; }
 td a[class=''] { color: inherit; }
-:target { background: var(--violation-area); }
 .s0 { --series: var(--accent); }
 .s1 { --series: light-dark(#00795c, #1fb98f); }
 .s2 { --series: light-dark(#b36b00, #f2b84b); }
@@ -46,14 +46,17 @@ figure .legend i.key { width: 14px; height: 3px; border: 0; vertical-align: 4px;
 thead th { white-space: normal; overflow-wrap: normal; vertical-align: bottom; }
 `;
 
+const FIRST_MISS =
+  '<p class="soft">A run with an objective stops at its first miss when it is repeated, which can be before its worst value.</p>';
+
 /** The HTML report of a comparison. `linkTo` converts the path of a run's page to a URL relative to this page. */
 export function comparisonPage(comparison: Comparison, linkTo: (path: string) => string): string {
   const { scenario, verdict, keys, columns, rows } = comparison;
   const linkOf = ({ failure }: ComparisonRow): string | undefined =>
     failure?.files.page === undefined ? undefined : linkTo(failure.files.page);
-  // Only a row's first failed run has a page, and a point may come from another.
+  // A failed run's page ends at its first miss, so it may lack the value of a point.
   const linkOfPoint = (row: ComparisonRow, { seed }: ComparisonCell): string =>
-    (seed === row.failure?.seed ? linkOf(row) : undefined) ?? `#${anchorOf(comparison, row, seed)}`;
+    `#${anchorOf(comparison, row, seed)}`;
   const answer = capitalize(formatAnswer(comparison).join(' '));
   const adjustments = formatAdjustments(comparison).join('; ');
   const warnings = formatRowWarnings(comparison).map((text) => `<p>${escapeHtml(text)}</p>`);
@@ -77,8 +80,9 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     '<h2>Values</h2>',
     ...valueTable(comparison, linkOf, linkOfPoint),
     ...(warnings.length === 0 ? [] : ['<h2>Warnings</h2>', ...warnings]),
-    ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', ...failures]),
+    ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', FIRST_MISS, ...failures]),
     '<details><summary>The worst run of each value</summary>',
+    FIRST_MISS,
     ...rows.flatMap((row) => worstRuns(comparison, row)),
     '</details>',
     '</main>',
@@ -135,7 +139,7 @@ function failureCard(comparison: Comparison, row: ComparisonRow, link: string | 
   ];
 }
 
-/** Lists the runs from which the cells of a row come, each with its values and its command. */
+/** Lists the runs from which the cells of a row come, each with its values and a command without `--objective`, which would end it early. */
 function worstRuns(comparison: Comparison, row: ComparisonRow): string[] {
   const cells = comparison.columns.flatMap((column, at) => {
     const cell = row.cells[at];
@@ -151,8 +155,12 @@ function worstRuns(comparison: Comparison, row: ComparisonRow): string[] {
   return groupBy(cells, ({ seed }) => String(seed)).map((alike) => {
     const { seed } = alike[0];
     const title = `${formatValues(comparison, row)}, seed ${seed}: ${alike.map(({ text }) => text).join('; ')}`;
-    return `<p id="${anchorOf(comparison, row, seed)}">${escapeHtml(title)}<br><code>${escapeHtml(`${runCommand(seed, row.rerun)} --report`)}</code></p>`;
+    return `<p id="${anchorOf(comparison, row, seed)}">${escapeHtml(title)}<br><code>${escapeHtml(`${runCommand(seed, withoutObjectives(row.rerun))} --report`)}</code></p>`;
   });
+}
+
+function withoutObjectives(rerun: Rerun): Rerun {
+  return 'test' in rerun ? rerun : rerun.filter((word, at) => ![word, rerun[at - 1]].includes('--objective'));
 }
 
 function anchorOf({ rows }: Comparison, row: ComparisonRow, seed: ComparisonCell['seed']): string {

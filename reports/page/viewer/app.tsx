@@ -17,8 +17,8 @@ import { StateTree } from './state-tree.tsx';
 import { StoryList } from './story-list.tsx';
 import { Timeline } from './timeline.tsx';
 import { Unchanged } from './unchanged.tsx';
-import { useView } from './use-view.ts';
-import { inspectedIn, startOf } from './view.ts';
+import { showTimeline, useView } from './use-view.ts';
+import { inspectedIn, peakOf, startOf } from './view.ts';
 
 /**
  * The root component of the HTML report. It holds the reader's view, which all other components show.
@@ -41,8 +41,8 @@ export function App({
   const story = useMemo(() => (run === undefined ? null : storyOf(run)), [run]);
 
   const select = useCallback(
-    (wanted: number, size?: 'step') =>
-      change({ event: Math.max(1, Math.min(run?.eventCount ?? 1, wanted)), inspected: null }, size),
+    (wanted: number, gesture?: string) =>
+      change({ event: Math.max(1, Math.min(run?.eventCount ?? 1, wanted)), inspected: null }, gesture),
     [run, change],
   );
 
@@ -50,15 +50,15 @@ export function App({
   const inspected = run === undefined ? 0 : inspectedIn(run, view);
   useLayoutEffect(
     () =>
-      run && listenToKeys({ run, event, story, node: inspected, field, select: (n) => select(n, 'step') }),
+      run && listenToKeys({ run, event, story, node: inspected, field, select: (n) => select(n, 'keys') }),
     [run, event, story, inspected, field, select],
   );
 
   if (run === undefined) return <p>This report contains no run.</p>;
   /** Selects an event from outside the workbench, and brings that into view. */
-  const visit = (n: number): void => {
-    select(n);
-    document.querySelector('.run')?.scrollIntoView();
+  const visit = (n: number, peak: string | null = null): void => {
+    change({ event: Math.max(1, n), inspected: null, peak });
+    showTimeline();
   };
   const tree = (
     <StateTree
@@ -77,7 +77,13 @@ export function App({
   return (
     <>
       <Unchanged unless={[run]}>
-        <Headline runs={runs} shown={run} show={(other) => change(startOf(runs, other))} select={visit} />
+        <Headline
+          runs={runs}
+          shown={run}
+          show={(other) => change(startOf(runs, other))}
+          select={visit}
+          showPeak={(measure) => visit(peakOf(run, measure), measure)}
+        />
       </Unchanged>
       {view.problem !== undefined && (
         <p class="problem" role="alert">
@@ -85,8 +91,8 @@ export function App({
         </p>
       )}
       <div class="workbench">
-        <Unchanged unless={shown}>
-          <EventDetails run={run} event={event} select={select} />
+        <Unchanged unless={[...shown, view.peak]}>
+          <EventDetails run={run} event={event} peak={view.peak} select={select} />
         </Unchanged>
         <div key={role} class="panes">
           <Unchanged unless={shown}>
@@ -101,7 +107,7 @@ export function App({
                 selected={event}
                 select={select}
                 zoom={view.zoom}
-                setZoom={(zoom, isMoved) => change({ zoom }, isMoved ? 'step' : 'effect')}
+                setZoom={(zoom, gesture) => change({ zoom }, gesture)}
               />
             </Unchanged>
             <EventList run={run} filter={view.filter} selected={event} change={change} />
@@ -114,6 +120,7 @@ export function App({
                 run={run}
                 event={event}
                 inspected={inspected}
+                select={select}
                 inspect={(node) => change({ inspected: run.nodes[node]?.name ?? null })}
               />
               {isFocused ? (

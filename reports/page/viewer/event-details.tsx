@@ -6,6 +6,7 @@ import { factsAt, hasFormattedFields } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { Command } from './command.tsx';
 import { MessageFields, StateChanges } from './event-values.tsx';
+import { PeakCaption } from './peaks.tsx';
 
 /** The kinds of events that belong to a step, at which a debugger can stop. */
 const STEPS: ReadonlySet<string> = new Set(['start', 'deliver', 'request', 'timer', 'durable']);
@@ -19,6 +20,9 @@ const FACTS_COMPARED = 12;
 /** The maximum number of nodes that are compared. */
 const NODES_COMPARED = 3;
 
+/** The length of the longest value that fits into a column. If one is longer, the columns are stacked. */
+const COLUMN_LENGTH = 16;
+
 /** The run, the number of the event to describe, and a function that selects another event. */
 interface Details {
   readonly run: DecodedRun;
@@ -27,11 +31,17 @@ interface Details {
 }
 
 /** The selected event: what happened, why, what followed, and the states of the nodes that it concerns. */
-export function EventDetails({ run, event: n, select }: Details): JSX.Element {
+export function EventDetails({
+  run,
+  event: n,
+  peak,
+  select,
+}: Details & { readonly peak: string | null }): JSX.Element {
   const event = run.event(n);
   const effects = effectsOfEvent(run, n);
   return (
     <section class="details" tabIndex={0} aria-label="Selected event">
+      <PeakCaption run={run} measure={peak} select={select} />
       <header>
         <h2>
           {event.kind === 'deadline' ? (
@@ -44,23 +54,14 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
         </h2>
         <time>{moment(event.at)}</time>
         <span class="steps">
-          <button
-            type="button"
-            aria-label="Previous event"
-            disabled={n === 1}
-            onClick={() => {
-              select(n - 1);
-            }}
-          >
+          <button type="button" aria-label="Previous event" disabled={n === 1} onClick={() => select(n - 1)}>
             ←
           </button>
           <button
             type="button"
             aria-label="Next event"
             disabled={n === run.eventCount}
-            onClick={() => {
-              select(n + 1);
-            }}
+            onClick={() => select(n + 1)}
           >
             →
           </button>
@@ -117,13 +118,7 @@ export function EventLink({ run, event: n, select, from }: Details & { readonly 
   const event = run.event(n);
   const distance = event.at - from;
   return (
-    <button
-      type="button"
-      class="event-link"
-      onClick={() => {
-        select(n);
-      }}
-    >
+    <button type="button" class="event-link" onClick={() => select(n)}>
       <span>
         <b>{run.nodes[event.node]?.name}</b> {event.text}
       </span>
@@ -156,9 +151,10 @@ function Comparison({
   const columns = columnsOf(run, event);
   const names = [...new Set(columns.flatMap(({ facts }) => [...facts.keys()]))].slice(0, FACTS_COMPARED);
   if (names.length === 0) return null;
+  const isWide = columns.some(({ facts }) => facts.values().some(({ length }) => length > COLUMN_LENGTH));
   return (
     <div class="scrolls">
-      <table class="comparison">
+      <table class={isWide ? 'comparison stacked' : 'comparison'}>
         <thead>
           <tr>
             <th />
@@ -176,7 +172,7 @@ function Comparison({
               <tr key={name} class={differs ? 'differs' : ''}>
                 <th scope="row">{name}</th>
                 {columns.map(({ title, facts, before }) => (
-                  <Fact key={title} is={facts.get(name)} was={before.get(name)} />
+                  <Fact key={title} title={title} is={facts.get(name)} was={before.get(name)} />
                 ))}
               </tr>
             );
@@ -189,16 +185,17 @@ function Comparison({
 
 /** A table cell with a field's value, preceded by the old value if the event changed it. */
 function Fact({
+  title,
   is,
   was,
 }: {
+  readonly title: string;
   readonly is: string | undefined;
   readonly was: string | undefined;
 }): JSX.Element {
-  if (is === was) return <td>{is ?? '–'}</td>;
   return (
-    <td class="changed">
-      {was !== undefined && <del>{was}</del>} {is ?? '–'}
+    <td class={is === was ? undefined : 'changed'} data-title={title}>
+      {was !== undefined && is !== was && <del>{was}</del>} {is ?? '–'}
     </td>
   );
 }

@@ -8,7 +8,7 @@ import { EVENT_KINDS } from '../page-data.ts';
 interface Filters {
   readonly run: DecodedRun;
   readonly filter: EventFilter;
-  readonly setFilter: (filter: EventFilter) => void;
+  readonly setFilter: (filter: EventFilter, gesture?: string) => void;
   /** Selects the next listed event, or the previous one. */
   readonly go: (forward: boolean) => void;
 }
@@ -40,7 +40,7 @@ export function EventFilters({ run, filter, setFilter, go }: Filters): JSX.Eleme
       aria-label={label}
       placeholder={placeholder}
       value={filter[key]}
-      onInput={({ currentTarget }) => setFilter({ ...filter, [key]: currentTarget.value })}
+      onInput={({ currentTarget }) => setFilter({ ...filter, [key]: currentTarget.value }, key)}
       onKeyDown={(pressed) => {
         if (pressed.key !== 'Enter' && pressed.key !== 'Escape') return;
         pressed.preventDefault();
@@ -59,7 +59,6 @@ export function EventFilters({ run, filter, setFilter, go }: Filters): JSX.Eleme
         run.nodes.map(({ name }) => name),
       )}
       {choice('kind', 'Event', kinds)}
-      {run.messageKinds.length > 0 && choice('message', 'Message', run.messageKinds.toSorted())}
       {text('from', 'From time', 'from m:ss')}
       {text('to', 'To time', 'to m:ss')}
       {unreadable !== undefined && (

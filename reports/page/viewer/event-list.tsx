@@ -53,7 +53,7 @@ export function EventList({ run, filter, selected, change }: List): JSX.Element 
 
   const selectAt = (index: number): void => {
     const event = found[Math.max(0, Math.min(index, found.length - 1))];
-    if (event !== undefined) change({ event, inspected: null }, 'step');
+    if (event !== undefined) change({ event, inspected: null }, 'keys');
   };
   const next = isListed ? position + 1 : position;
   const targets: Readonly<Partial<Record<string, number>>> = {
@@ -78,7 +78,7 @@ export function EventList({ run, filter, selected, change }: List): JSX.Element 
         <EventFilters
           run={run}
           filter={filter}
-          setFilter={(changed) => change({ filter: changed }, 'step')}
+          setFilter={(changed, gesture) => change({ filter: changed }, gesture)}
           go={(forward) => selectAt(((forward ? next : position - 1) + found.length) % found.length)}
         />
       </header>

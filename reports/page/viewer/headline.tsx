@@ -8,6 +8,7 @@ import { Command } from './command.tsx';
 import { LinkedText, TimeLink } from './linked-text.tsx';
 import type { Linking } from './linked-text.tsx';
 import { PeakLink, Peaks } from './peaks.tsx';
+import type { PeakLinking } from './peaks.tsx';
 import { WithCode } from './with-code.tsx';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
 
@@ -23,17 +24,28 @@ interface Runs {
   readonly show: (role: string) => void;
 }
 
-/** A function that selects an event. */
-interface Linked {
-  readonly select: (event: number) => void;
-}
-
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
-export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Element {
+export function Headline({
+  runs,
+  shown,
+  show,
+  select,
+  showPeak,
+}: Runs & Omit<Linking & PeakLinking, 'run'>): JSX.Element {
   const { run, eventCount } = shown;
   const { violation } = run;
   const { scenario, seed } = runs.get('found')?.run ?? run.original ?? run;
   const name = `${scenario}, seed ${seed}`;
+  const context = (
+    <div class="context">
+      <Facts run={shown} select={select} />
+      <MoreFacts run={shown} select={select} />
+      <TimedList noun="remark" findings={run.findings} run={shown} select={select} />
+      <TimedList noun="exemption" findings={run.exemptions} run={shown} select={select} />
+      <Peaks run={shown} showPeak={showPeak} />
+      <Commands run={{ ...run, rerun: (runs.get('found') ?? shown).run.rerun }} />
+    </div>
+  );
   if (violation === null) {
     return (
       <header class="headline compact">
@@ -45,14 +57,8 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
             {run.hash}
           </span>
         </div>
-        <Checklist run={shown} select={select} />
-        <div class="context">
-          <Facts run={shown} select={select} />
-          <MoreFacts run={shown} select={select} />
-          <Findings run={shown} select={select} />
-          <Peaks run={shown} select={select} />
-          <Commands run={run} />
-        </div>
+        <Checklist run={shown} showPeak={showPeak} />
+        {context}
       </header>
     );
   }
@@ -111,13 +117,7 @@ export function Headline({ runs, shown, show, select }: Runs & Linked): JSX.Elem
         )}
       </dl>
       {hint !== undefined && <p class="sentence">Hint: {linked(hint)}</p>}
-      <div class="context">
-        <Facts run={shown} select={select} />
-        <MoreFacts run={shown} select={select} />
-        <Findings run={shown} select={select} />
-        <Peaks run={shown} select={select} />
-        <Commands run={{ ...run, rerun: (runs.get('found') ?? shown).run.rerun }} />
-      </div>
+      {context}
     </header>
   );
 }
@@ -128,7 +128,7 @@ function Badge({ run: { verdict } }: { readonly run: PageRun }): JSX.Element {
   return <strong class={verdict === 'passed' ? verdict : status}>{text}</strong>;
 }
 
-function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.Element | null {
+function Checklist({ run, showPeak }: PeakLinking): JSX.Element | null {
   const { checklist } = run.run;
   return checklist.length === 0 ? null : (
     <ul class="checklist" aria-label="Properties">
@@ -139,7 +139,7 @@ function Checklist({ run, select }: { readonly run: DecodedRun } & Linked): JSX.
           </span>
           <b>{title}</b>
           <span>
-            <WithCode text={text} /> <PeakLink run={run} measure={measure} select={select} isShort />
+            <WithCode text={text} /> <PeakLink run={run} measure={measure} showPeak={showPeak} isShort />
           </span>
         </li>
       ))}
@@ -185,16 +185,6 @@ function FactList({
             ],
       )}
     </dl>
-  );
-}
-
-/** The collapsed lists of the run's warnings and of its exemptions. */
-function Findings({ run, select }: Linking): JSX.Element {
-  return (
-    <>
-      <TimedList noun="remark" findings={run.run.findings} run={run} select={select} />
-      <TimedList noun="exemption" findings={run.run.exemptions} run={run} select={select} />
-    </>
   );
 }
 

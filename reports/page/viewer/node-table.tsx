@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import type { DecodedRun } from '../decoded-run.ts';
 import { factsAt, hasFormattedFields, plainAt, valueAt } from '../decoded-state.ts';
 import { inFlight } from '../event-effects.ts';
 import { paletteOf, roleAt } from './colours.ts';
+import type { Linking } from './linked-text.tsx';
 import { OperatorView } from './operator-view.tsx';
 
 /** The maximum number of state fields that get a column. */
@@ -17,8 +17,8 @@ export function NodeTable({
   event,
   inspected,
   inspect,
-}: {
-  readonly run: DecodedRun;
+  select,
+}: Linking & {
   readonly event: number;
   readonly inspected: number;
   readonly inspect: (node: number) => void;
@@ -55,12 +55,7 @@ export function NodeTable({
               return (
                 <tr key={name} aria-selected={node === inspected}>
                   <th scope="row">
-                    <button
-                      type="button"
-                      onClick={() => {
-                        inspect(node);
-                      }}
-                    >
+                    <button type="button" onClick={() => inspect(node)}>
                       {colour !== undefined && <i class={`dot ${colour}`} />}
                       {name}
                     </button>
@@ -78,14 +73,14 @@ export function NodeTable({
         </table>
       </div>
       <OperatorView run={run} event={event} node={inspected} />
-      <Messages run={run} event={event} />
+      <Messages run={run} event={event} select={select} />
     </section>
   );
 }
 
 const EMPTY = { key: '', parts: [], events: new Int32Array(), shapes: new Uint8Array(), plain: [] };
 
-function Messages({ run, event }: { readonly run: DecodedRun; readonly event: number }): JSX.Element {
+function Messages({ run, event, select }: Linking & { readonly event: number }): JSX.Element {
   const messages = inFlight(run, event, MESSAGES_SHOWN + 1);
   return (
     <>
@@ -96,12 +91,12 @@ function Messages({ run, event }: { readonly run: DecodedRun; readonly event: nu
           const { from, node, text } = run.event(n);
           return (
             <li key={n}>
-              <a href={`#run=${run.run.role}&event=${n}`}>
+              <button type="button" onClick={() => select(n)}>
                 <b>
                   {run.nodes[from]?.name} → {run.nodes[node]?.name}
                 </b>{' '}
                 {text.replace(/^receives (request )?/, '').replace(/ from \S+$/, '')}
-              </a>
+              </button>
             </li>
           );
         })}

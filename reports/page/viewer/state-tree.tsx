@@ -47,20 +47,11 @@ export function StateTree({
             type="button"
             aria-label="Previous change"
             disabled={before === 0}
-            onClick={() => {
-              select(before);
-            }}
+            onClick={() => select(before)}
           >
             ←
           </button>
-          <button
-            type="button"
-            aria-label="Next change"
-            disabled={after === 0}
-            onClick={() => {
-              select(after);
-            }}
-          >
+          <button type="button" aria-label="Next change" disabled={after === 0} onClick={() => select(after)}>
             →
           </button>
         </span>
@@ -134,14 +125,7 @@ function Part({
     chooseField === undefined ? (
       <span class="key">{part.key}</span>
     ) : (
-      <button
-        type="button"
-        class="key"
-        aria-pressed={isChosen}
-        onClick={() => {
-          chooseField(path);
-        }}
-      >
+      <button type="button" class="key" aria-pressed={isChosen} onClick={() => chooseField(path)}>
         {part.key}
       </button>
     );

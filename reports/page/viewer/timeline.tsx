@@ -46,7 +46,7 @@ export function Timeline({
   readonly select: (event: number) => void;
   /** The window that the reader has moved to, if any. */
   readonly zoom: TimeWindow | null;
-  readonly setZoom: (window: TimeWindow, isMoved: boolean) => void;
+  readonly setZoom: (window: TimeWindow, gesture?: string) => void;
 }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef(0);
@@ -117,9 +117,9 @@ export function Timeline({
       const perPixel = (window.to - window.from) / width;
       if (turned.ctrlKey || turned.metaKey) {
         const around = window.from + turned.offsetX * perPixel;
-        setWindow((now) => zoomWindow(run, now, Math.exp(turned.deltaY / 300), around));
+        setWindow((now) => zoomWindow(run, now, Math.exp(turned.deltaY / 300), around), 'wheel');
       } else if (Math.abs(turned.deltaX) > Math.abs(turned.deltaY)) {
-        setWindow((now) => panWindow(run, now, turned.deltaX * perPixel));
+        setWindow((now) => panWindow(run, now, turned.deltaX * perPixel), 'wheel');
       } else return;
       turned.preventDefault();
     };
@@ -143,40 +143,17 @@ export function Timeline({
         />
         <span class="steps">
           {quiet.length > 0 && (
-            <button
-              type="button"
-              class="fold"
-              onClick={() => {
-                setFolded(!isFolded);
-              }}
-            >
+            <button type="button" class="fold" onClick={() => setFolded(!isFolded)}>
               {isFolded ? 'Show all lanes' : 'Fold quiet lanes'}
             </button>
           )}
-          <button
-            type="button"
-            aria-label="Zoom out"
-            onClick={() => {
-              zoomBy(1 / ZOOM);
-            }}
-          >
+          <button type="button" aria-label="Zoom out" onClick={() => zoomBy(1 / ZOOM)}>
             −
           </button>
-          <button
-            type="button"
-            aria-label="Zoom in"
-            onClick={() => {
-              zoomBy(ZOOM);
-            }}
-          >
+          <button type="button" aria-label="Zoom in" onClick={() => zoomBy(ZOOM)}>
             +
           </button>
-          <button
-            type="button"
-            onClick={() => {
-              setWindow(wholeRun(run));
-            }}
-          >
+          <button type="button" onClick={() => setWindow(wholeRun(run))}>
             Whole run
           </button>
         </span>
@@ -200,14 +177,10 @@ export function Timeline({
             }
             const by = timeAt(0) - timeAt(pointer.movementX);
             dragged.current += Math.abs(pointer.movementX);
-            setWindow((now) => panWindow(run, now, by));
+            setWindow((now) => panWindow(run, now, by), 'drag');
           }}
-          onPointerDown={() => {
-            dragged.current = 0;
-          }}
-          onPointerLeave={() => {
-            setHovered(null);
-          }}
+          onPointerDown={() => (dragged.current = 0)}
+          onPointerLeave={() => setHovered(null)}
           onClick={(clicked) => {
             // The end of a drag is no click.
             const event = dragged.current > DRAG ? null : pointed(clicked);

@@ -3,7 +3,10 @@ import { decodeRecorded } from '../page-file.ts';
 import { ELECTION, PASSED, failedAt, stepAt } from '../testing/scripted-run.ts';
 import { hashOf, viewIn } from './view.ts';
 
-const peaks = [{ measure: 'waitMs', value: 3, at: 300_000 }];
+const peaks = [
+  { measure: 'waitMs', value: 3, at: 300_000, event: 5 },
+  { measure: 'openMs', value: 3, at: 300_000 },
+];
 const runs = new Map([
   ['found', { ...decodeRecorded(PASSED, ELECTION), peaks }],
   ['shrunk', decodeRecorded(failedAt([stepAt(15, 'cem')]), ELECTION)],
@@ -11,9 +14,10 @@ const runs = new Map([
 
 it.each([
   '#event=1',
+  '#run=found&event=2&peak=waitMs',
   '#run=found&event=15',
   '#event=4&state=bob&zoom=1000..5000',
-  '#event=4&node=ann&kind=deliver&message=other&from=1&to=2&words=a+%26+b',
+  '#event=4&node=ann&kind=deliver&from=1&to=2&words=a+%26+b',
 ])('writes back the fragment %s', (hash) => {
   expect(hashOf(viewIn(hash, runs), runs)).toBe(hash);
 });
@@ -32,6 +36,6 @@ it('starts at the violation of the shrunk run', () => {
   expect(viewIn('', runs)).toMatchObject({ role: 'shrunk', event: 15 });
 });
 
-it('leads to the event at which a measure had its highest value', () => {
-  expect(viewIn('#run=found&peak=waitMs', runs).event).toBe(7);
+it('leads to the event that has ended the highest value of a measure, or else to the last one before its end', () => {
+  expect(['waitMs', 'openMs'].map((name) => viewIn(`#run=found&peak=${name}`, runs).event)).toEqual([5, 7]);
 });

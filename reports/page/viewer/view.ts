@@ -17,11 +17,13 @@ export interface View {
   /** The part of the timeline that the reader has moved to, or null if it follows the selection. */
   readonly zoom: TimeWindow | null;
   readonly filter: EventFilter;
+  /** The measure whose highest value the reader is following, or null. */
+  readonly peak: string | null;
   /** Says what the URL has named that the run lacks. */
   readonly problem?: string;
 }
 
-const FILTER_KEYS = ['node', 'kind', 'message', 'from', 'to', 'words'] as const;
+const FILTER_KEYS = ['node', 'kind', 'from', 'to', 'words'] as const;
 
 /**
  * Parses a URL fragment, such as `#run=found&event=135&node=ctrl2`. In place of an event, it can name the measure whose
@@ -37,10 +39,11 @@ export function viewIn(hash: string, runs: Runs): View {
   const view: View = {
     ...startOf(runs, role),
     inspected: fields.get('state'),
+    peak: fields.get('peak'),
     zoom: from < to && Number.isFinite(to - from) ? { from, to } : null,
     filter: FILTER_KEYS.reduce((filter, key) => ({ ...filter, [key]: fields.get(key) ?? '' }), NO_FILTER),
   };
-  const [named, measure] = [fields.get('event'), fields.get('peak')];
+  const [named, measure] = [fields.get('event'), view.peak];
   if (named === null && measure === null) return view;
   const event = named === null ? peakOf(run, measure) : Number(named);
   if (Number.isInteger(event) && event >= 1 && event <= run.eventCount) return { ...view, event };
@@ -51,10 +54,11 @@ export function viewIn(hash: string, runs: Runs): View {
 }
 
 /** Formats a view as a URL fragment, without the parts that have their defaults. */
-export function hashOf({ role, event, inspected, zoom, filter }: View, runs: Runs): string {
+export function hashOf({ role, event, inspected, zoom, filter, peak }: View, runs: Runs): string {
   const fields = [
     ['run', role === mainRole(runs) ? '' : role],
     ['event', String(event)],
+    ['peak', peak ?? ''],
     ['state', inspected ?? ''],
     ['zoom', zoom === null ? '' : `${Math.round(zoom.from)}..${Math.round(zoom.to)}`],
     ...FILTER_KEYS.map((key) => [key, filter[key]]),
@@ -62,10 +66,10 @@ export function hashOf({ role, event, inspected, zoom, filter }: View, runs: Run
   return `#${new URLSearchParams(fields.filter(([, value]) => value !== '')).toString()}`;
 }
 
-/** Returns the event at which a measure had its highest value, or 0 if it has none. */
-export function peakOf(run: DecodedRun, measure: string | null | undefined): number {
+/** Returns the event that has ended a measure's highest value, or else the last one before that end. It is 0 without a value. */
+export function peakOf(run: DecodedRun, measure: string | null): number {
   const peak = run.peaks.find((each) => each.measure === measure);
-  return peak === undefined ? 0 : eventAt(run, peak.at);
+  return peak === undefined ? 0 : (peak.event ?? eventAt(run, peak.at));
 }
 
 /** Returns the role of the run that explains the failure best: the shrunk run if there is one. */
@@ -79,7 +83,7 @@ export function startOf(runs: Runs, role: string): View {
   const event =
     run?.run.violation?.event ?? run?.faults.find((fault) => firstUp(run, fault.event) >= 0)?.event;
   const within = Math.max(1, Math.min(event ?? Infinity, run?.eventCount ?? 1));
-  return { role, event: within, inspected: null, zoom: null, filter: NO_FILTER };
+  return { role, event: within, inspected: null, zoom: null, filter: NO_FILTER, peak: null };
 }
 
 /** Returns the index of the node whose state is shown. An event of no node, such as a fault, shows a member that is up. */

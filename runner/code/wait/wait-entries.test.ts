@@ -19,6 +19,7 @@ function waitOf(steps: readonly LoggedStep[], linesOf: Wait['linesOf']): Wait {
   return {
     steps,
     request: null,
+    began: null,
     firstDropped: Infinity,
     since: 0,
     until: 100,

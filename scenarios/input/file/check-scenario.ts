@@ -222,7 +222,8 @@ function checkSize(scenario: Scenario, report: ReportProblem): void {
   if (excess === null) return;
   const [, key] = excess.path;
   // If the setting is a default or is drawn by the swarm, report the problem at the run's length.
-  const stated = key === 'idle' || key === 'rate' ? workload?.[key] : chaos?.[key];
+  const stated =
+    key === 'idle' || key === 'rate' ? workload?.[key] : typeof key === 'number' ? key : chaos?.[key];
   report(stated === undefined ? lengthPath : excess.path, excess.found, excess.expected);
 }
 

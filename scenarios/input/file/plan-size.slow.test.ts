@@ -22,6 +22,13 @@ describe("the estimated size of a scenario's fault plan", () => {
     });
   });
 
+  it('counts each cut of a flapping link, for as long as it flaps', () => {
+    const flap = { kind: 'flap', target: { node: 'ctrl1' }, up: 1_000, down: 1_000 } as const;
+    const sizeOf = (fault: object) => checkPlanSize({ ...quiet, faults: [{ at: 0, fault }] }, HOUR);
+    expect(sizeOf(flap)).toMatchObject({ path: ['faults', 0], found: 'about 1800000 cuts in 1h' });
+    expect(sizeOf({ ...flap, for: 60 * SECOND })).toBeNull();
+  });
+
   it('is within the limit for every built-in scenario, and for one-hour runs of any swarm', () => {
     expect(scenarioText('swarm')).toContain('swarm: true');
     expect(checkPlanSize({ name: 'x', summary: 'y', chaos: { swarm: true } }, HOUR)).toBeNull();

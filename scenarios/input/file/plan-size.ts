@@ -25,7 +25,10 @@ export const MAX_DURATION: Micros = 15 * MINUTE;
 
 /** A plan that would be too large: the responsible setting, the estimated size, and the limit. */
 interface PlanSizeExcess {
-  readonly path: readonly [section: 'chaos' | 'workload', key: 'every' | 'trialsFor' | 'rate' | 'idle'];
+  readonly path:
+    | readonly ['chaos', 'every' | 'trialsFor']
+    | readonly ['workload', 'rate' | 'idle']
+    | readonly ['faults', number];
   /** The estimate, such as `about 300000 faults in 5m`. */
   readonly found: string;
   readonly expected: string;
@@ -44,6 +47,14 @@ export function checkPlanSize(scenario: Scenario, duration: Micros): PlanSizeExc
       hint: `at least ${minPause} between two on average`,
       longest: pause * MAX_FAULTS,
     });
+  }
+  for (const [index, action] of scenario.faults?.entries() ?? []) {
+    if (!('fault' in action) || action.fault.kind !== 'flap') continue;
+    const cycle = action.fault.up + action.fault.down;
+    const cuts = Math.min(action.fault.for ?? Infinity, duration - action.at) / cycle;
+    if (cuts <= MAX_FAULTS) continue;
+    const longest = action.at + cycle * MAX_FAULTS;
+    return excess(['faults', index], 'cuts', cuts, duration, MAX_FAULTS, { hint: 'a longer cycle', longest });
   }
   if (chaos?.trialsFor !== undefined && duration / TRIAL_PAUSE > MAX_OPERATIONS) {
     return excess(

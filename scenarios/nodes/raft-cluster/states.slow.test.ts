@@ -49,6 +49,18 @@ const STATES = [
 /** A fault without any effect, whose event shows when the state was reached. */
 const marker = (state: string) => `{ at: 0s, after: ${state}, drift: { node: '@actor', ppm: 0ppm } }`;
 
+it('a bootstrap is not the installation of a snapshot', () => {
+  const text = fileWith([marker('snapshot-installed')]).replace(
+    /^cluster: .*/m,
+    'cluster: { nodes: 3, start: blank }',
+  );
+  const reached: string[] = [];
+  const event = ({ after }: { after?: string }) => after === undefined || reached.push(after) > 0;
+  const { measures } = run({ ...prepare(generateRun(parse(text), 1)), trace: { event } });
+  expect(measures['foundedMs']).toBeDefined();
+  expect(reached).toEqual([]);
+});
+
 it('the states of a join, a transfer and a removal come in order, with their participants', () => {
   const scenario = parse(fileWith([...STORY, ...STATES.toReversed().map(marker)]));
   const reached: string[] = [];

@@ -132,10 +132,11 @@ function compactsAsFollower(before: Member, after: Member): boolean {
   return after.durable.log.baseIndex > before.durable.log.baseIndex && !isLeader(after);
 }
 
-/** Only a snapshot from the leader can reach beyond the end of a follower's log. */
+/** Only a snapshot from the leader can reach beyond the end of a log, apart from that of a bootstrap, which has no leader. */
 function installsSnapshot(before: Member, after: Member): NodeIndex | null {
   const { index } = after.durable.snapshot;
-  return index > before.durable.snapshot.index && index > lastIndex(before) && !isLeader(after) ? -1 : null;
+  const isBeyondLog = index > before.durable.snapshot.index && index > lastIndex(before);
+  return isBeyondLog && after.leader >= 0 && !isLeader(after) ? -1 : null;
 }
 
 /** Returns the state `KIND-NAME`, which only some messages of a kind reach. */

@@ -39,6 +39,7 @@ export function activityOf(
   { measures }: RunResult,
 ): readonly Activity[] {
   const failovers = measures['loadBalancerFailoverMs'];
+  const partly = measures['majorityLostMs'] !== undefined && { remark: 'in the time with a majority' };
   const timed = (name: string, measure: string): Activity => ({
     name,
     times: measures[measure]?.n ?? 0,
@@ -47,12 +48,15 @@ export function activityOf(
   return [
     ...REQUESTS.map(([verb, name]) => {
       const failed = refused.reduce((sum, each) => sum + (each.verb === verb ? each.times : 0), 0);
-      return { name, times: succeeded(verb) + failed, failed };
+      // The checklist counts other joins: each once, and also those that a node has requested itself.
+      const remark = verb === 'join' && { remark: 'from operators, repeats included' };
+      return { name, times: succeeded(verb) + failed, failed, ...remark };
     }),
     { name: 'snapshot installed', plural: 'snapshots installed', times: snapshots.installed },
-    timed('failover', 'failoverWithMajorityMs'),
+    { ...timed('failover', 'failoverWithMajorityMs'), ...partly },
     {
       ...timed('balancer failover', 'balancerFailoverWithMajorityMs'),
+      ...partly,
       ...(failovers !== undefined && !isShare(failovers) && { maxMs: failovers.max }),
     },
     { ...timed('handover', 'handoverClientWaitMs'), remark: SLOWEST_REQUEST },
@@ -60,7 +64,6 @@ export function activityOf(
     {
       ...timed('outage without a majority', 'majorityLostMs'),
       plural: 'outages without a majority',
-      ...(measures['failoverMs'] !== undefined && { remark: 'not counted in the failover times' }),
     },
   ];
 }

@@ -110,7 +110,12 @@ export function followEpisodes(
     listener.onLeaderLost?.(node, hasEnded ? (episode ?? null) : null);
     if (hasEnded) hasEndedOne.add(node);
     if (episode === undefined || hasEnded) {
-      const start = { since: at, began: eventTimeOf(world), isRepeated: hasEndedOne.has(node), hasFlapped: false };
+      const start = {
+        since: at,
+        began: eventTimeOf(world),
+        isRepeated: hasEndedOne.has(node),
+        hasFlapped: false,
+      };
       episode = { node, ...start, leaderSince: null, logged: 0, saveDelay: 0, ableSince: null, late: 0 };
       episodes.set(node, episode);
     } else {

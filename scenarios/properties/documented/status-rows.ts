@@ -206,7 +206,11 @@ export class StatusRows {
       const isSame = row?.online === listed?.online && row?.local === listed?.local;
       if (isSame && (row === undefined || (row.expected === expected && row.reach === reach))) continue;
       const shown = listed && { online: listed.online, local: listed.local };
-      this.replaceRow(pair, shown && { observer, subject, from: world.now, event, ...shown, expected, reach }, event);
+      this.replaceRow(
+        pair,
+        shown && { observer, subject, from: world.now, event, ...shown, expected, reach },
+        event,
+      );
     }
   }
 

@@ -52,7 +52,8 @@ export class FailoverTimer extends Checker {
   onStop(node: number): void {
     if (node !== this.leader || !this.isLeading) return;
     this.isLeading = false;
-    if (this.view.now - this.able.at <= this.context.options.heartbeatInterval) this.able = eventTimeOf(this.view);
+    if (this.view.now - this.able.at <= this.context.options.heartbeatInterval)
+      this.able = eventTimeOf(this.view);
   }
 
   /** Records the failovers that the end of the run cuts short, with their times so far. */
@@ -60,7 +61,8 @@ export class FailoverTimer extends Checker {
     const hasNoLeader = this.leader >= 0 && (!this.isLeading || this.view.isPaused(this.leader));
     for (const name of ['failoverMs', ...(this.balancer < 0 ? [] : BALANCER_MEASURES)]) {
       const since = this.open.get(name) ?? (hasNoLeader ? this.able : undefined);
-      if (since !== undefined) this.report.measureOpen?.(name, Math.round((this.view.now - since.at) / 1000), since);
+      if (since !== undefined)
+        this.report.measureOpen?.(name, Math.round((this.view.now - since.at) / 1000), since);
     }
   }
 

@@ -91,7 +91,8 @@ class ClientWait extends Checker {
 
   onRequest(node: number, id: number, body: Request, _origin: number, sentAt: Micros): void {
     if (body.kind !== 'operation' || this.view.isMember(node)) return;
-    if (body.op === 'put' || body.op === 'cas' || body.op === 'get') this.open.set(id, { at: sentAt, event: this.view.currentEvent });
+    if (body.op === 'put' || body.op === 'cas' || body.op === 'get')
+      this.open.set(id, { at: sentAt, event: this.view.currentEvent });
   }
 
   onRespond(_node: number, id: number): void {

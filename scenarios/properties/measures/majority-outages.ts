@@ -44,7 +44,8 @@ export class MajorityOutages implements ClusterMonitor {
 
   onEnd(): void {
     const { lost, view } = this;
-    if (lost !== null) this.report.measureOpen?.('majorityLostMs', Math.round((view.now - lost.at) / 1000), lost);
+    if (lost !== null)
+      this.report.measureOpen?.('majorityLostMs', Math.round((view.now - lost.at) / 1000), lost);
   }
 
   private onPeriod(): void {
@@ -52,7 +53,8 @@ export class MajorityOutages implements ClusterMonitor {
     const period = this.periods.at(-1);
     this.hasHadLeader ||= period?.hasLeader === true;
     this.lost = this.hasHadLeader && period?.majority === 'broken' ? eventTimeOf(view) : null;
-    if (lost !== null && lost.at < view.now) measureTime(this.report, 'majorityLostMs', lost, eventTimeOf(view));
+    if (lost !== null && lost.at < view.now)
+      measureTime(this.report, 'majorityLostMs', lost, eventTimeOf(view));
   }
 
   /** Returns the total time without a majority since a true time. */

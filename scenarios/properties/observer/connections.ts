@@ -58,7 +58,12 @@ export class Connections {
         const parts = ((ofA * 3 + ofB) * 3 + forward) * 3 + backward;
         if (known[a * nodes.length + b]?.parts === parts) continue;
         const condition = CONDITIONS[Math.min(ofA, ofB, forward, backward)] ?? 'broken';
-        const connection = { condition, since: this.connectivity.inTimeFrom(a, b), event: this.view.currentEvent, parts };
+        const connection = {
+          condition,
+          since: this.connectivity.inTimeFrom(a, b),
+          event: this.view.currentEvent,
+          parts,
+        };
         known[a * nodes.length + b] = connection;
         known[b * nodes.length + a] = connection;
         hasChanged = true;

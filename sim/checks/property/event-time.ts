@@ -9,6 +9,9 @@ export interface EventTime {
 }
 
 /** Returns the present time of a view, with the event that is being handled. */
-export function eventTimeOf(view: { readonly now: Micros; readonly currentEvent?: number | undefined }): EventTime {
+export function eventTimeOf(view: {
+  readonly now: Micros;
+  readonly currentEvent?: number | undefined;
+}): EventTime {
   return { at: view.now, event: view.currentEvent };
 }

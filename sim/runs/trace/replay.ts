@@ -165,7 +165,16 @@ function textOf(value: unknown): string {
 }
 
 /** The fields of a violation that a trace of an earlier release can lack. */
-const LATER_FIELDS = ['cause', 'remedy', 'pattern', 'protects', 'evidence', 'since', 'sinceEvent', 'request'] as const;
+const LATER_FIELDS = [
+  'cause',
+  'remedy',
+  'pattern',
+  'protects',
+  'evidence',
+  'since',
+  'sinceEvent',
+  'request',
+] as const;
 
 /** Returns a violation without the optional fields that the recorded one lacks. */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {

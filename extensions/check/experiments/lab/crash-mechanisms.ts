@@ -7,7 +7,8 @@ export const CRASH_MECHANISMS = {
 
 /** Describes a crash from an `error` event. `emitter` is the name of the emitter's class. */
 export function missingListener(emitter: string): string {
-  return `${emitter} emits an 'error' event that has no listener; try/catch does not help, so add .on('error', …) to it`;
+  const ofPool = emitter === 'Client' ? ", in pool.on('connect', …) if it comes from a pool of pg" : '';
+  return `${emitter} emits an 'error' event that has no listener; try/catch does not help, so add .on('error', …) to it${ofPool}`;
 }
 
 /** Returns the name of the emitter in a description by {@link missingListener}, or undefined for any other. */

@@ -85,8 +85,7 @@ class OneCluster extends Checker {
       return this.fail(node, 'has moved to another cluster without becoming blank', earlier, cluster);
     this.memberships.add(`${node}/${cluster}`);
     if (this.clusters.has(cluster)) return;
-    if (this.clusters.size === 0 && this.quorum > 0)
-      this.measureSince('foundedMs', { at: 0 });
+    if (this.clusters.size === 0 && this.quorum > 0) this.measureSince('foundedMs', { at: 0 });
     const isRequested = this.byOperators.has(cluster);
     const known = isRequested && was !== undefined ? knownCluster(was) : 0;
     if (!isRequested) this.checkUnrequested(node, cluster);
