@@ -52,7 +52,7 @@ const marker = (state: string) => `{ at: 0s, after: ${state}, drift: { node: '@a
 it('a bootstrap is not the installation of a snapshot', () => {
   const text = fileWith([marker('snapshot-installed')]).replace(
     /^cluster: .*/m,
-    'cluster: { nodes: 3, start: blank }',
+    'cluster: { nodes: 3, starts: 0s..1s, config: { discovery: { bootstrapExpect: 3 } } }',
   );
   const reached: string[] = [];
   const event = ({ after }: { after?: string }) => after === undefined || reached.push(after) > 0;
