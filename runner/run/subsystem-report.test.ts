@@ -66,7 +66,7 @@ const deadline: PropertyFamily<Types> = {
           message: 'No warning.',
           expected: 'one',
           seen: 'none',
-          since: since ?? 0,
+          ...start,
         });
       },
     };

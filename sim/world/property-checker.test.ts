@@ -281,7 +281,7 @@ describe('a wake-up', () => {
 });
 
 describe('the event that has started a clock', () => {
-  /** Both nodes start at time 0, in the events 1 and 2. */
+  /** The nodes start at time 0, from event 1 on. */
   const sinceEventOf = (monitor: MonitorOf): number | undefined =>
     runScripted({ ...oneWord, families: [family(['late'], monitor)] }).result.violation?.sinceEvent;
   const miss = (report: Reporter, since = 0): void => report.violate('late', { ...wrong, since });
@@ -312,10 +312,12 @@ describe('the event that has started a clock', () => {
 
 it('gives a measure the current event as its end, and none in a later wake-up or at the end of the run', () => {
   const ends: (number | undefined)[] = [];
-  const monitor: MonitorOf = (_view, report) => {
+  let delivery = 0;
+  const monitor: MonitorOf = (view, report) => {
     report.onMeasure?.('wait', ({ event }) => void ends.push(event));
     return {
       onDeliver() {
+        delivery = view.events;
         report.measure('wait', 1);
         report.wakeAt(2_000, () => report.measure('wait', 2));
       },
@@ -323,7 +325,7 @@ it('gives a measure the current event as its end, and none in a later wake-up or
     };
   };
   runScripted({ ...oneWord, families: [family(['timed'], monitor)] });
-  expect(ends).toEqual([3, undefined, undefined]);
+  expect(ends).toEqual([delivery, undefined, undefined]);
 });
 
 describe('no-crash', () => {

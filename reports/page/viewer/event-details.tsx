@@ -151,7 +151,7 @@ function Comparison({
   const columns = columnsOf(run, event);
   const names = [...new Set(columns.flatMap(({ facts }) => [...facts.keys()]))].slice(0, FACTS_COMPARED);
   if (names.length === 0) return null;
-  const isWide = columns.some(({ facts }) => facts.values().some(({ length }) => length > COLUMN_LENGTH));
+  const isWide = columns.some(({ facts }) => [...facts.values()].some(({ length }) => length > COLUMN_LENGTH));
   return (
     <div class="scrolls">
       <table class={isWide ? 'comparison stacked' : 'comparison'}>
