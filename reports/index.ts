@@ -1,10 +1,5 @@
-export type {
-  CampaignDocument,
-  CampaignPropertyDocument,
-  FailureDocument,
-} from './json/campaign-document.ts';
+export type { CampaignDocument } from './json/campaign-document.ts';
 export { campaignDocument } from './json/campaign-document.ts';
-export type { MutantsDocument } from './json/mutants-document.ts';
 export { mutantsDocument } from './json/mutants-document.ts';
 export type { MutantFinding, MutantsSummary } from './mutants/mutants-summary.ts';
 export { mutantsReport } from './terminal/mutants-report.ts';
@@ -15,21 +10,17 @@ export { suiteWithError, emptySuite } from './junit/junit-suite.ts';
 export { mutantsSuite } from './junit/mutants-suite.ts';
 export { runSuite, runSuiteName } from './junit/run-suite.ts';
 export type { ErrorDocument, ErrorKind, FileErrorDocument } from './json/error-document.ts';
-export type { ListDocument, ListedDocument } from './json/list-document.ts';
 export { listDocument } from './json/list-document.ts';
-export type { PlanDocument, PropertyDocument, RunDocument, ViolationDocument } from './json/run-document.ts';
+export type { RunDocument } from './json/run-document.ts';
 export { runDocument } from './json/run-document.ts';
 export type { CampaignProgress, CampaignSummary } from './campaign/campaign-summary.ts';
 export type { CampaignFailure } from './campaign/failure-list.ts';
-export type { CampaignProperty } from './campaign/campaign-coverage.ts';
-export type { CampaignSettings, CampaignState, TalliedRun } from './campaign/campaign-tally.ts';
+export type { CampaignSettings, CampaignState } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
 export { adjustedNotes } from './text/adjusted-settings.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
 export { formatStates } from './campaign/campaign-coverage.ts';
-export type { Checklist, ChecklistRow } from './checklist/checklist.ts';
-export type { FailureKind } from './campaign/failure-list.ts';
 export type { FailureContext } from './failure/failure-timeline.ts';
 export type { WaitClue, WaitEntry } from './failure/wait-clue.ts';
 export { isRelevantDivergence } from './failure/nearest-pass.ts';
@@ -47,9 +38,9 @@ export type { CodeLine } from './failure/code-line.ts';
 export type { DescribedEvent } from './failure/described-event.ts';
 export { describeEvent } from './failure/described-event.ts';
 export type { Evidence, RunEvidence } from './campaign/evidence.ts';
-export { EvidenceTally, evidenceIn } from './campaign/evidence.ts';
+export { evidenceIn } from './campaign/evidence.ts';
 export { neverRuns, nothingTested } from './campaign/nothing-tested.ts';
-export type { ListedEntry, Listing } from './run/listed-entries.ts';
+export type { Listing } from './run/listed-entries.ts';
 export type { FinalNodeState } from './run/final-node-state.ts';
 export { finalNodeStates } from './run/final-node-states.ts';
 export type { FailureFiles, RunFiles, RunReport } from './run/run-report.ts';
@@ -63,7 +54,7 @@ export type { GateCommand, Rerun } from './rerun.ts';
 export { campaignCommand, explainCommand, replayRunCommand, runCommand, scenarioCommand } from './rerun.ts';
 export { nextAfterRun } from './run/next-after-run.ts';
 export type { Seed } from './seed.ts';
-export { MAX_SEED, parseSeed, replayCommand, runDirectory, seedArguments, whyCommand } from './seed.ts';
+export { MAX_SEED, parseSeed, replayCommand, runDirectory, whyCommand } from './seed.ts';
 export { posixQuote, shellQuote, withVariables } from './shell.ts';
 export { mermaidDiagram } from './exports/mermaid-diagram.ts';
 export { perfettoTrace } from './exports/perfetto-trace.ts';
@@ -80,12 +71,7 @@ export type { RecordedRun } from './page/run-recorder.ts';
 export { RunRecorder } from './page/run-recorder.ts';
 export { COMMAND, withActualCommand } from './command-name.ts';
 export { columns } from './terminal/columns.ts';
-export {
-  campaignReport,
-  campaignTables,
-  campaignVerdictLine,
-  formatFailureKinds,
-} from './terminal/campaign-report.ts';
+export { campaignTables, campaignVerdictLine, formatFailureKinds } from './terminal/campaign-report.ts';
 export { campaignSummary, gateSummary, verboseCampaignSummary } from './terminal/campaign-summary.ts';
 export type { DecisiveEvent } from './terminal/decisive-event-report.ts';
 export { decisiveEventReport } from './terminal/decisive-event-report.ts';
@@ -96,7 +82,7 @@ export { failureReport, failureTables } from './terminal/failure-report.ts';
 export { failureHead, failureSummary, unshrunkSummary } from './terminal/failure-summary.ts';
 export { listReport } from './terminal/list-report.ts';
 export type { Paint } from './terminal/paint.ts';
-export { colourPaint, paintFor, plainPaint } from './terminal/paint.ts';
+export { paintFor, plainPaint } from './terminal/paint.ts';
 export { printable, printableFile, printableInColour } from './terminal/printable.ts';
 export { formatFault } from '../sim/format/text/fault.ts';
 export { count, formatCount, duration, moment, formatApproximate } from '../sim/format/text/number-format.ts';

@@ -44,8 +44,8 @@ it('has a slice for each role that lasts, and none while a node is down', () => 
   ]);
 });
 
-it('ends a fault after its duration, or else with the run', () => {
-  expect(entries('be', 0).map(({ ts }) => ts / 1000)).toEqual([400, 1000, 500, 1400]);
+it('has a slice for the time in which each fault was in effect', () => {
+  expect(entries('be', 0).map(({ ts }) => ts / 1000)).toEqual([400, 600, 500, 1000]);
 });
 
 it('has a slice for each event of a node, and a flow for each message', () => {

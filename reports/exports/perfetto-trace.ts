@@ -44,12 +44,11 @@ function* nameEvents({ nodes }: DecodedRun): Generator<ChromeEvent> {
  * Yields the faults as asynchronous slices, because faults can overlap and the ordinary slices of a thread
  * cannot.
  */
-function* faults({ faults: injected, times, eventCount }: DecodedRun): Generator<ChromeEvent> {
-  const end = times[eventCount] ?? 0;
-  for (const { event, from, until, formatters } of injected) {
-    const common = { cat: 'fault', name: formatters, id: event, pid: 0, tid: FAULTS };
+function* faults({ faultSpans }: DecodedRun): Generator<ChromeEvent> {
+  for (const { plannedIn, from, until, description } of faultSpans) {
+    const common = { cat: 'fault', name: description, id: plannedIn, pid: 0, tid: FAULTS };
     yield { ...common, ph: 'b', ts: from };
-    yield { ...common, ph: 'e', ts: Math.max(from + MIN_DURATION, until ?? end) };
+    yield { ...common, ph: 'e', ts: Math.max(from + MIN_DURATION, until) };
   }
 }
 

@@ -171,30 +171,26 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
     virtualPerReal: Math.round(summary.virtualPerReal * 10) / 10,
     checklist: summary.checklist.rows,
     properties: summary.properties.map(
-      ({ id, requirements, kind, status, exercised, runs, undecidedRuns, firstUndecided, excused }) => {
-        return {
-          id,
-          requirements,
-          kind,
-          status,
-          exercised,
-          runs,
-          ...(undecidedRuns !== undefined && { undecidedRuns }),
-          ...(firstUndecided && { firstUndecided }),
-          ...(excused && { excused }),
-        };
-      },
+      ({ id, requirements, kind, status, exercised, runs, undecidedRuns, firstUndecided, excused }) => ({
+        id,
+        requirements,
+        kind,
+        status,
+        exercised,
+        runs,
+        ...(undecidedRuns !== undefined && { undecidedRuns }),
+        ...(firstUndecided && { firstUndecided }),
+        ...(excused && { excused }),
+      }),
     ),
-    failures: summary.failures.map(({ seed, violation, events, faults, skipped, shrunk, files }) => {
-      return {
-        seed,
-        violation: violationDocument(violation),
-        events,
-        plan: planDocument(faults, skipped, shrunk),
-        ...(shrunk === undefined ? {} : { shrunk: shrunkDocument(shrunk) }),
-        files,
-      };
-    }),
+    failures: summary.failures.map(({ seed, violation, events, faults, skipped, shrunk, files }) => ({
+      seed,
+      violation: violationDocument(violation),
+      events,
+      plan: planDocument(faults, skipped, shrunk),
+      ...(shrunk === undefined ? {} : { shrunk: shrunkDocument(shrunk) }),
+      files,
+    })),
     ...(summary.failed === summary.failures.length
       ? {}
       : { moreFailures: summary.failed - summary.failures.length }),

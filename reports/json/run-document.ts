@@ -163,18 +163,16 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     nodes: report.nodes,
     checklist: runChecklist({ ...report, properties: applicable }).rows,
     properties: result.properties.map(
-      ({ id, requirements, kind, status, exercised, undecided, excused, exemptions }) => {
-        return {
-          id,
-          requirements,
-          kind,
-          status,
-          exercised,
-          ...(undecided !== undefined && { undecided }),
-          ...(excused && { excused }),
-          ...(exemptions && { exemptions }),
-        };
-      },
+      ({ id, requirements, kind, status, exercised, undecided, excused, exemptions }) => ({
+        id,
+        requirements,
+        kind,
+        status,
+        exercised,
+        ...(undecided !== undefined && { undecided }),
+        ...(excused && { excused }),
+        ...(exemptions && { exemptions }),
+      }),
     ),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),

@@ -1,7 +1,7 @@
 import { ByteReader } from './encoding/byte-reader.ts';
 import { textNumber } from './encoding/text-codes.ts';
 import { COLUMNS, EVENT_KINDS, channelKey } from './page-data.ts';
-import type { Column, EventKind, PageFault, PageHead, PageNode, PageRun } from './page-data.ts';
+import type { Column, EventKind, PageHead } from './page-data.ts';
 import { readHistory } from './decoded-state.ts';
 import type { ValueHistory } from './decoded-state.ts';
 
@@ -26,19 +26,9 @@ export interface PageEvent {
  * A run as decoded from an HTML report, in columns. Events are numbered from 1, so index 0 of each column is
  * unused.
  */
-export interface DecodedRun {
-  readonly run: PageRun;
-  readonly nodes: readonly PageNode[];
-  readonly faultSpans: PageHead['faultSpans'];
-  readonly marks: NonNullable<PageHead['marks']>;
-  readonly story: NonNullable<PageHead['story']>;
-  readonly logs: NonNullable<PageHead['logs']>;
-  readonly faults: readonly PageFault[];
-  readonly peaks: NonNullable<PageHead['peaks']>;
+export interface DecodedRun extends PageHead {
   /** Returns the history that has the fields of an event's message, at that event. Null if it receives none. */
   fieldsOf(n: number): ValueHistory | null;
-  readonly eventCount: number;
-  readonly statesUntil: number;
   readonly times: Float64Array;
   readonly kinds: Uint8Array;
   readonly nodeOf: Int16Array;
@@ -46,8 +36,6 @@ export interface DecodedRun {
   readonly causes: Int32Array;
   /** The state history of each node, by node index. */
   readonly states: readonly ValueHistory[];
-  /** All texts that describe events. */
-  readonly texts: readonly string[];
   /** Returns a column with 1 for each event that has one of some texts. `marked` is parallel to `texts`, and has 1 for those. */
   eventsWithTexts(marked: Uint8Array): Uint8Array;
   /** Returns the indexes of the nodes to which an event sent a message that was lost. */
@@ -128,24 +116,14 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
   });
   const histories = new Map([...channels.keys()].sort().map((key) => [key, nextHistory(channels.get(key))]));
   return {
-    run: head.run,
-    nodes,
-    faults: head.faults,
-    faultSpans: head.faultSpans,
-    marks: head.marks ?? [],
-    story: head.story ?? { lines: [], omitted: [] },
-    logs: head.logs ?? { lines: [], omitted: 0 },
-    eventCount,
-    statesUntil: head.statesUntil ?? eventCount,
+    ...head,
     times,
     kinds,
     nodeOf,
     fromOf,
     causes,
     states,
-    peaks: head.peaks ?? [],
     fieldsOf: (n) => histories.get(channelOf(n)) ?? null,
-    texts,
     eventsWithTexts(marked) {
       const column = new Uint8Array(eventCount + 1);
       for (let n = 1; n <= eventCount; n += 1)

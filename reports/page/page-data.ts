@@ -114,17 +114,6 @@ export interface PageNode {
   readonly isMember: boolean;
 }
 
-/** An injected fault, as the HTML report shows it. */
-export interface PageFault {
-  readonly event: number;
-  readonly from: Micros;
-  /** The time at which the fault ends, or null if it lasts until something else ends it. */
-  readonly until: Micros | null;
-  /** The indexes of the nodes that the fault names. Empty if it affects all nodes. */
-  readonly nodes: readonly number[];
-  readonly formatters: string;
-}
-
 /** The time in which a fault was in effect. */
 export interface FaultSpan {
   /**
@@ -156,22 +145,18 @@ export interface PageMark {
 export interface PageHead {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
-  readonly faults: readonly PageFault[];
   readonly faultSpans: readonly FaultSpan[];
-  /** Absent if there are none. */
-  readonly marks?: readonly PageMark[];
-  /** Absent if there is nothing to tell. */
-  readonly story?: RunStory;
+  readonly marks: readonly PageMark[];
+  readonly story: RunStory;
   /** The distinct texts that describe events. `values` has the distinct texts that occur in states. */
   readonly texts: readonly string[];
   readonly values: readonly string[];
-  /** Absent if nothing was logged. */
-  readonly logs?: PageLogs;
-  /** The highest observation of each measure. Absent if the run was not repeated. */
-  readonly peaks?: readonly Peak[];
+  readonly logs: PageLogs;
+  /** The highest observation of each measure. Empty if the run was not repeated. */
+  readonly peaks: readonly Peak[];
   readonly eventCount: number;
-  /** The number of the last event whose states were recorded. Absent if all were. */
-  readonly statesUntil?: number;
+  /** The number of the last event whose states were recorded. */
+  readonly statesUntil: number;
 }
 
 /** The kinds of events. The embedded data stores a kind as its index in this list. */

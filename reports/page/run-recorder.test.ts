@@ -27,21 +27,13 @@ it('marks an entry of the story that asks for it', () => {
   ]);
 });
 
-it('records the faults of a trace with their durations, and no states without a world', () => {
+it('records the nodes that a trace names, and no states without a world', () => {
   const recorder = new RunRecorder();
-  const crash = { kind: 'crash', node: 'b' } as const;
-  const events = traceOf([
-    timer('a'),
-    inject(crash),
-    inject({ ...crash, for: 5 }),
-    inject({ ...crash, for: 5, when: { on: 'save', n: 1 } }),
-    inject(crash, { note: 'x' }, { skipped: 'no effect' }),
-  ]);
+  const events = traceOf([timer('a'), inject({ kind: 'crash', node: 'b' }), timer('b')]);
   for (const event of events) recorder.event({ ...event, n: event.n + 1 });
-  const { faults, nodes, statesUntil, marks, logs } = recorder.finish().head;
-  expect(faults).toMatchObject([null, 7, 3].map((until, at) => ({ from: at + 1, until, nodes: [1] })));
-  expect({ nodes, statesUntil, marks, logs }).toEqual({
+  expect(recorder.finish().head).toMatchObject({
     nodes: ['a', 'b'].map((name) => ({ name, isMember: true })),
+    faultSpans: [{ nodes: [1] }],
     statesUntil: 0,
   });
 });

@@ -1,6 +1,4 @@
-import { nodesOfFault } from '../../sim/index.ts';
 import type {
-  Fault,
   ProcessTypes,
   StateFields,
   ReportFormatters,
@@ -10,7 +8,6 @@ import type {
   WorldView,
 } from '../../sim/index.ts';
 import type { Peak } from '../../sim/checks/property/measure.ts';
-import { formatFault } from '../../sim/format/text/fault.ts';
 import { describeEffects, describeWithEffects } from '../failure/described-event.ts';
 import type { SubsystemStates } from '../failure/subsystem-history.ts';
 import { causeOf, effectsOf, isLost } from '../failure/trace-fields.ts';
@@ -24,7 +21,7 @@ import { FaultSpans } from './fault-spans.ts';
 import { LogRecorder } from './log-recorder.ts';
 import { MessageRecorder } from './message-recorder.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
-import type { Column, EventKind, PageFault, PageHead, PageMark, PageNode } from './page-data.ts';
+import type { Column, EventKind, PageHead, PageMark, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 import { Storyteller } from '../run/run-story.ts';
 
@@ -65,7 +62,6 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly columns = Object.fromEntries(COLUMNS.map((name) => [name, new ByteWriter()])) as Readonly<
     Record<Column, ByteWriter>
   >;
-  private readonly faults: PageFault[] = [];
   private readonly faultSpans = new FaultSpans();
   private readonly marks: PageMark[] = [];
   private readonly storyteller: Storyteller;
@@ -134,7 +130,6 @@ export class RunRecorder<T extends ProcessTypes> {
     columns.message.number(
       this.messages.add(event, this.positionOf(event['from']), this.positionOf(node), withFields),
     );
-    this.addFault(event, effects);
     this.faultSpans.add(event);
     for (const { note } of effects)
       if (note !== undefined) this.logs.add(event.n, this.vocabulary.logLine?.(note));
@@ -143,11 +138,10 @@ export class RunRecorder<T extends ProcessTypes> {
   }
 
   /** Returns the recorded events and states, encoded for the page. */
-  finish(peaks?: readonly Peak[]): RecordedRun {
+  finish(peaks: readonly Peak[] = []): RecordedRun {
     const { columns } = this;
     const nodes = this.nodes();
-    const story = this.storyteller.story();
-    const logs = this.logs.finish();
+    const eventCount = this.times.length - 1;
     for (const node of nodes.keys()) {
       const history = this.histories[node] ?? new StateHistory(this.values);
       columns.recorded.number(history.events.length);
@@ -158,17 +152,15 @@ export class RunRecorder<T extends ProcessTypes> {
     return {
       head: {
         nodes,
-        faults: this.faults,
         faultSpans: this.faultSpans.finish((name) => this.positionOf(name)),
-        ...(this.marks.length === 0 ? {} : { marks: this.marks }),
-        ...(story.lines.length === 0 ? {} : { story }),
+        marks: this.marks,
+        story: this.storyteller.story(),
         texts: this.texts.texts,
         values: this.values.texts,
-        ...(logs.lines.length === 0 ? {} : { logs }),
-        ...(peaks && { peaks }),
-        eventCount: this.times.length - 1,
-        ...(this.view === null ? { statesUntil: 0 } : {}),
-        ...(this.statesUntil === null ? {} : { statesUntil: this.statesUntil }),
+        logs: this.logs.finish(),
+        peaks,
+        eventCount,
+        statesUntil: this.view === null ? 0 : (this.statesUntil ?? eventCount),
       },
       columns: COLUMNS.map((name) => this.columns[name].finish()),
     };
@@ -201,21 +193,6 @@ export class RunRecorder<T extends ProcessTypes> {
     if (view !== null)
       for (let node = positions.size; node < view.nodeCount; node += 1) positions.set(view.name(node), node);
     return positions.get(name) ?? -1;
-  }
-
-  private addFault(event: TraceEvent, effects: readonly Effect[]): void {
-    if (event.e !== 'fault' || effects.some((effect) => 'skipped' in effect)) return;
-    const fault = event['fault'] as Fault;
-    // An armed fault has no duration here: the node's condition shows when it takes effect.
-    const isArmed = 'when' in fault && fault.when !== undefined;
-    const lasts = 'for' in fault && !isArmed ? (fault.for ?? null) : isArmed ? 0 : null;
-    this.faults.push({
-      event: event.n,
-      from: event.t,
-      until: lasts === null ? null : event.t + lasts,
-      nodes: nodesOfFault(fault).map((name) => this.positionOf(name)),
-      formatters: formatFault(fault),
-    });
   }
 
   /** Adds the marks of an event's notes, and of its entries in the story. */

@@ -184,7 +184,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     if (waking === null) return time === view.now ? view.currentEvent : undefined;
     const isRival = ({ check, at, event }: Wake): boolean =>
       check === waking.check && at === time && event !== waking.event;
-    return waking.at !== time || this.wakes.items.some(isRival) ? undefined : waking.event;
+    return waking.at !== time || this.wakes.some(isRival) ? undefined : waking.event;
   }
 
   /** Records a node's start, which exercises the built-in properties. */

@@ -103,6 +103,7 @@ describe('the HTML report of a run in a browser', () => {
     const urls: string[] = [];
     for (const act of [
       () => page.getByLabel('Search events').pressSequentially('heartbeat'),
+      () => page.getByLabel('Search events').press('Enter'),
       () => page.getByLabel('Node', { exact: true }).selectOption('ctrl2'),
       () => page.getByLabel('Event', { exact: true }).selectOption('deliver'),
       zoomIn,

@@ -10,9 +10,7 @@ export function Command({ text }: { readonly text: string }): JSX.Element {
       <button
         type="button"
         aria-live="polite"
-        onClick={() => {
-          void navigator.clipboard.writeText(text).then(() => setCopied(text));
-        }}
+        onClick={() => void navigator.clipboard.writeText(text).then(() => setCopied(text))}
       >
         {copied === text ? 'Copied' : 'Copy'}
       </button>

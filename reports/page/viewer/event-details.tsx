@@ -6,6 +6,7 @@ import { factsAt, hasFormattedFields } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { Command } from './command.tsx';
 import { MessageFields, StateChanges } from './event-values.tsx';
+import type { Linking } from './linked-text.tsx';
 import { PeakCaption } from './peaks.tsx';
 
 /** The kinds of events that belong to a step, at which a debugger can stop. */
@@ -24,10 +25,8 @@ const NODES_COMPARED = 3;
 const COLUMN_LENGTH = 16;
 
 /** The run, the number of the event to describe, and a function that selects another event. */
-interface Details {
-  readonly run: DecodedRun;
+interface Details extends Linking {
   readonly event: number;
-  readonly select: (event: number) => void;
 }
 
 /** The selected event: what happened, why, what followed, and the states of the nodes that it concerns. */
@@ -151,7 +150,9 @@ function Comparison({
   const columns = columnsOf(run, event);
   const names = [...new Set(columns.flatMap(({ facts }) => [...facts.keys()]))].slice(0, FACTS_COMPARED);
   if (names.length === 0) return null;
-  const isWide = columns.some(({ facts }) => [...facts.values()].some(({ length }) => length > COLUMN_LENGTH));
+  const isWide = columns.some(({ facts }) =>
+    [...facts.values()].some(({ length }) => length > COLUMN_LENGTH),
+  );
   return (
     <div class="scrolls">
       <table class={isWide ? 'comparison stacked' : 'comparison'}>

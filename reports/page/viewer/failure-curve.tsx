@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { FailureShare } from '../../../sim/index.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { xOf } from './draw-timeline.ts';
+import type { Linking } from './linked-text.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** The height of the failure-rate chart in pixels. `MARGIN` is the room above and below it. */
@@ -21,12 +22,10 @@ export function FailureCurve({
   window,
   width,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly curve: readonly FailureShare[];
   readonly window: TimeWindow;
   readonly width: number;
-  readonly select: (event: number) => void;
 }): JSX.Element | null {
   const points = pointsOf(run, curve);
   const decisive = steepest(points);
@@ -53,12 +52,7 @@ export function FailureCurve({
       </div>
       <p class="curve-words">
         Reruns with new random choices fail in {percent(before)} of cases if they branch off before{' '}
-        <button
-          type="button"
-          onClick={() => {
-            select(after.event);
-          }}
-        >
+        <button type="button" class="peak" onClick={() => select(after.event)}>
           event {after.event}
         </button>
         , and in {percent(after)} if they branch off after it.

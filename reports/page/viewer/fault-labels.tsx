@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatCount, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
-import type { DecodedRun } from '../decoded-run.ts';
 import type { FaultSpan } from '../page-data.ts';
 import { LANE, lanesOf, middleOf, xOf } from './draw-timeline.ts';
 import type { Lanes } from './lanes.ts';
+import type { Linking } from './linked-text.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** The estimated width of one character of a fault's label, in pixels. */
@@ -27,11 +27,6 @@ type Label = (typeof SLOTS)[number] & {
   readonly right: number;
 };
 
-interface Faults {
-  readonly run: DecodedRun;
-  readonly select: (event: number) => void;
-}
-
 /** The kind of each visible fault, in the lanes of its nodes. Where there is no room for all, longer faults come first. */
 export function FaultLabels({
   run,
@@ -39,7 +34,7 @@ export function FaultLabels({
   window,
   width,
   select,
-}: Faults & { readonly lanes: Lanes; readonly window: TimeWindow; readonly width: number }): JSX.Element {
+}: Linking & { readonly lanes: Lanes; readonly window: TimeWindow; readonly width: number }): JSX.Element {
   const visible = run.faultSpans
     .filter(({ from, until }) => until >= window.from && from <= window.to)
     .sort((a, b) => b.until - b.from - (a.until - a.from));
@@ -73,9 +68,7 @@ export function FaultLabels({
             top: `${middleOf(lane) + (row === 'above' ? 2 - LANE / 2 : LANE / 2 - 2 - HEIGHT)}px`,
             width: `${right - left}px`,
           }}
-          onClick={() => {
-            select(span.event);
-          }}
+          onClick={() => select(span.event)}
         >
           {span.label}
         </button>
@@ -89,7 +82,7 @@ function overlap(a: Label, b: Label): boolean {
 }
 
 /** All faults of a run in a collapsed list; each selects the event at which it took effect. */
-export function FaultList({ run, select }: Faults): JSX.Element | null {
+export function FaultList({ run, select }: Linking): JSX.Element | null {
   // The list does not change while the timeline moves.
   return useMemo(
     () =>
@@ -102,9 +95,7 @@ export function FaultList({ run, select }: Faults): JSX.Element | null {
                 <button
                   type="button"
                   title={`In effect for ${durationOfMicros(until - from)}`}
-                  onClick={() => {
-                    select(event);
-                  }}
+                  onClick={() => select(event)}
                 >
                   <time>{moment(from)}</time> {description}
                 </button>

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count, moment } from '../../../sim/format/text/number-format.ts';
-import type { DecodedRun } from '../decoded-run.ts';
+import type { Linking } from './linked-text.tsx';
 
 /** The number of lines that are rendered on each side of the selected event. */
 const LINES_AROUND = 150;
@@ -11,10 +11,8 @@ export function LogPane({
   run: { logs, nodes, nodeOf, times },
   event,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly event: number;
-  readonly select: (event: number) => void;
 }): JSX.Element | null {
   const list = useRef<HTMLOListElement>(null);
   const { lines, omitted } = logs;

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { moment } from '../../../sim/format/text/number-format.ts';
-import type { DecodedRun } from '../decoded-run.ts';
 import type { PageMark } from '../page-data.ts';
 import { xOf, yOf } from './draw-timeline.ts';
 import type { Lanes } from './lanes.ts';
+import type { Linking } from './linked-text.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** The name of each kind of mark in the legend. */
@@ -28,12 +28,10 @@ export function Marks({
   window,
   width,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly lanes: Lanes;
   readonly window: TimeWindow;
   readonly width: number;
-  readonly select: (event: number) => void;
 }): JSX.Element {
   const groups = new Map<string, [PageMark, ...PageMark[]]>();
   for (const mark of run.marks) {
@@ -55,9 +53,7 @@ export function Marks({
             tabIndex={-1}
             title={tooltipOf(group)}
             style={{ left: `${xOf({ window, width }, at)}px`, top: `${yOf(lanes, node)}px` }}
-            onClick={() => {
-              select(event);
-            }}
+            onClick={() => select(event)}
           />
         );
       })}

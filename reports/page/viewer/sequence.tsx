@@ -4,10 +4,10 @@ import { moment } from '../../../sim/format/text/number-format.ts';
 import { differenceOf } from '../../failure/nearest-pass.ts';
 import type { NearestPass } from '../../failure/nearest-pass.ts';
 import type { FieldChange } from '../../failure/subsystem-history.ts';
-import type { DecodedRun } from '../decoded-run.ts';
 import type { PageStep } from '../page-data.ts';
 import type { Story, StoryStep } from '../story.ts';
 import { paletteOf } from './colours.ts';
+import type { Linking } from './linked-text.tsx';
 import { SequenceLines } from './sequence-lines.tsx';
 import type { RowBounds } from './sequence-lines.tsx';
 
@@ -23,12 +23,10 @@ export function Sequence({
   story,
   selected,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly story: Story;
   /** The heading that names the run, or null if the page has only one. */
   readonly selected: number;
-  readonly select: (event: number) => void;
 }): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const names = useRef<HTMLDivElement>(null);
@@ -79,9 +77,7 @@ export function Sequence({
                 type="button"
                 class={classOf(step)}
                 aria-current={step.described.event === selected ? 'step' : undefined}
-                onClick={() => {
-                  select(step.event.n);
-                }}
+                onClick={() => select(step.event.n)}
               >
                 <time>{moment(step.described.at)}</time>
                 <span class="gap" />

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count } from '../../../sim/format/text/number-format.ts';
-import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, existsAt, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { LIST } from '../page-data.ts';
 import { adjacentChange } from './keys.ts';
+import type { Linking } from './linked-text.tsx';
 
 /** The maximum number of items shown of a list. Longer lists show only their end. */
 const ITEMS_SHOWN = 50;
@@ -27,11 +27,10 @@ export function StateTree({
   field,
   chooseField,
   select,
-}: Omit<Tree, 'latest'> & {
-  readonly run: DecodedRun;
-  readonly node: number;
-  readonly select: (event: number) => void;
-}): JSX.Element {
+}: Omit<Tree, 'latest'> &
+  Linking & {
+    readonly node: number;
+  }): JSX.Element {
   const state = run.states[node];
   const whole = state === undefined ? null : valueAt(state, ['state']);
   const latest = adjacentChange(state, ['state'], event + 1, false);

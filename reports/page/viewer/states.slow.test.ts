@@ -80,7 +80,9 @@ describe('the details of an event', () => {
       'It is down, and has no state.',
     ]);
     await page.navigate('#event=12');
-    expect(page.outline('.comparison td')).toBe('td.changed[data-title=bob](blank)\ntd.changed[data-title=bob](0)\n');
+    expect(page.outline('.comparison td')).toBe(
+      'td.changed[data-title=bob](blank)\ntd.changed[data-title=bob](0)\n',
+    );
   });
 
   it.each([

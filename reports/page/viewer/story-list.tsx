@@ -2,17 +2,15 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatCount } from '../../../sim/format/text/number-format.ts';
 import { storyLabels } from '../../text/story-texts.ts';
-import type { DecodedRun } from '../decoded-run.ts';
+import type { Linking } from './linked-text.tsx';
 
 /** The story of a run. Each line is a button that selects its event. */
 export function StoryList({
   run: { story, run },
   selected,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly selected: number;
-  readonly select: (event: number) => void;
 }): JSX.Element | null {
   const [hasDetails, setHasDetails] = useState(false);
   const { omitted } = story;

@@ -33,7 +33,7 @@ export function firstWindow(run: DecodedRun): TimeWindow {
 function eventfulPart(run: DecodedRun): TimeWindow {
   const whole = wholeRun(run);
   const { lines } = run.story;
-  const from = run.faults[0]?.from;
+  const from = run.faultSpans[0]?.from;
   if (from === undefined) return whole;
   // A line without nodes, such as the start of the recovery, is no event of the system.
   const told = lines.filter(({ nodes }) => nodes.length > 0).map(({ at }) => at);

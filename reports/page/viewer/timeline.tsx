@@ -14,6 +14,7 @@ import { isTyping } from './keys.ts';
 import { lanesWith, quietNodes } from './lanes.ts';
 import type { Lanes } from './lanes.ts';
 import { Legend } from './legend.tsx';
+import type { Linking } from './linked-text.tsx';
 import { Marks } from './marks.tsx';
 import { Overview } from './overview.tsx';
 import { useTimeWindow } from './use-time-window.ts';
@@ -38,12 +39,10 @@ export function Timeline({
   select,
   zoom,
   setZoom,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   /** The explained waits of clients in this run. */
   readonly waits: readonly PageWait[];
   readonly selected: number;
-  readonly select: (event: number) => void;
   /** The window that the reader has moved to, if any. */
   readonly zoom: TimeWindow | null;
   readonly setZoom: (window: TimeWindow, gesture?: string) => void;

@@ -81,7 +81,7 @@ function mainRole(runs: Runs): string {
 export function startOf(runs: Runs, role: string): View {
   const run = runs.get(role);
   const event =
-    run?.run.violation?.event ?? run?.faults.find((fault) => firstUp(run, fault.event) >= 0)?.event;
+    run?.run.violation?.event ?? run?.faultSpans.find((fault) => firstUp(run, fault.event) >= 0)?.event;
   const within = Math.max(1, Math.min(event ?? Infinity, run?.eventCount ?? 1));
   return { role, event: within, inspected: null, zoom: null, filter: NO_FILTER, peak: null };
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { minuteAndSecond } from '../../../sim/format/text/number-format.ts';
-import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';
+import type { Linking } from './linked-text.tsx';
 
 /**
  * Lists the explanations of clients' waits. Each cause is a button that selects its fault in the timeline.
@@ -10,10 +10,8 @@ export function Waits({
   run,
   waits,
   select,
-}: {
-  readonly run: DecodedRun;
+}: Linking & {
   readonly waits: readonly PageWait[];
-  readonly select: (event: number) => void;
 }): JSX.Element {
   return (
     <dl class="waits">
@@ -23,15 +21,13 @@ export function Waits({
           <dd>
             {words}
             {causes.map((cause) => {
-              const event = run.faults.find((fault) => fault.from === cause.at)?.event;
+              const event = run.faultSpans.find(({ plannedIn }) => run.times[plannedIn] === cause.at)?.event;
               return (
                 <button
                   key={`${cause.at} ${cause.words}`}
                   type="button"
                   disabled={event === undefined}
-                  onClick={() => {
-                    if (event !== undefined) select(event);
-                  }}
+                  onClick={() => event !== undefined && select(event)}
                 >
                   {minuteAndSecond(cause.at)} {cause.words}
                 </button>

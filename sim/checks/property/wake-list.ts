@@ -1,87 +1,60 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import { missing } from '../../primitives/values/missing.ts';
 
+/** A wake-up. `order` counts the requests. */
+interface Entry<T> {
+  readonly at: Micros;
+  readonly order: number;
+  readonly item: T;
+}
+
 /**
  * The times at which monitors have requested to be woken: a binary min-heap by time, with ties in insertion
  * order.
  */
 export class WakeList<T> {
-  /** Entry `i` of the heap is element `i` of these three arrays, which have the same length. */
-  private readonly times: Micros[] = [];
-  private readonly orders: number[] = [];
-  readonly items: T[] = [];
-  private nextSequence = 0;
+  private readonly heap: Entry<T>[] = [];
+  private added = 0;
 
   /** The earliest requested time, or Infinity if there is none. */
   next: Micros = Infinity;
 
   add(at: Micros, item: T): void {
-    let child = this.times.length;
-    const order = this.nextSequence;
-    this.nextSequence += 1;
-    this.times.push(at);
-    this.orders.push(order);
-    this.items.push(item);
+    const { heap } = this;
+    let child = heap.length;
     while (child > 0) {
-      const parent = (child - 1) >>> 1;
-      if ((this.times[parent] ?? missing('entry')) <= at) break;
-      this.move(parent, child);
-      child = parent;
+      const parent = heap[(child - 1) >>> 1] ?? missing('entry');
+      if (parent.at <= at) break;
+      heap[child] = parent;
+      child = (child - 1) >>> 1;
     }
-    this.put(child, at, order, item);
-    this.next = this.times[0] ?? missing('entry');
+    heap[child] = { at, order: (this.added += 1), item };
+    this.next = Math.min(this.next, at);
   }
 
-  /**
-   * Removes the earliest wake-up, and returns its item. The list must not
-   * be empty.
-   */
+  /** Removes the earliest wake-up, and returns its item. The list must not be empty. */
   pop(): T {
-    const item = this.items[0];
-    const at = this.times.pop();
-    const order = this.orders.pop();
-    const last = this.items.pop();
-    if (item === undefined || at === undefined || order === undefined || last === undefined) {
-      throw new Error('wake list: there is nothing to pop');
+    const { heap } = this;
+    const [first, last] = [heap[0], heap.pop()];
+    if (first === undefined || last === undefined) throw new Error('wake list: there is nothing to pop');
+    let parent = 0;
+    for (let child = 1; child < heap.length; parent = child, child = 2 * child + 1) {
+      if (child + 1 < heap.length && isBefore(heap[child + 1] ?? last, heap[child] ?? last)) child += 1;
+      const entry = heap[child] ?? missing('entry');
+      if (isBefore(last, entry)) break;
+      heap[parent] = entry;
     }
-    const size = this.times.length;
-    if (size > 0) {
-      let parent = 0;
-      for (;;) {
-        let child = 2 * parent + 1;
-        if (child >= size) break;
-        if (child + 1 < size && this.isBefore(child + 1, child)) child += 1;
-        const time = this.times[child] ?? missing('entry');
-        if (time > at || (time === at && (this.orders[child] ?? missing('entry')) > order)) break;
-        this.move(child, parent);
-        parent = child;
-      }
-      this.put(parent, at, order, last);
-    }
-    this.next = this.times[0] ?? Infinity;
-    return item;
+    if (heap.length > 0) heap[parent] = last;
+    this.next = heap[0]?.at ?? Infinity;
+    return first.item;
   }
 
-  private isBefore(a: number, b: number): boolean {
-    const timeA = this.times[a] ?? missing('entry');
-    const timeB = this.times[b] ?? missing('entry');
-    return timeA !== timeB
-      ? timeA < timeB
-      : (this.orders[a] ?? missing('entry')) < (this.orders[b] ?? missing('entry'));
+  /** Returns whether a pending wake-up meets a condition. */
+  some(condition: (item: T) => boolean): boolean {
+    return this.heap.some(({ item }) => condition(item));
   }
+}
 
-  private move(from: number, to: number): void {
-    this.put(
-      to,
-      this.times[from] ?? missing('entry'),
-      this.orders[from] ?? missing('entry'),
-      this.items[from] ?? missing('entry'),
-    );
-  }
-
-  private put(at: number, time: Micros, order: number, item: T): void {
-    this.times[at] = time;
-    this.orders[at] = order;
-    this.items[at] = item;
-  }
+function isBefore(a: Entry<unknown>, b: Entry<unknown>): boolean {
+  return a.at === b.at ? a.order < b.order : a.at < b.at;
 }
