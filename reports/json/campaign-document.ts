@@ -1,6 +1,6 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { Claim } from '../../sim/checks/property/claim.ts';
-import type { Attempts, Measure, PropertyKind, PropertyResult } from '../../sim/index.ts';
+import type { Attempts, Measure } from '../../sim/index.ts';
 import type { NonMemberKind, OutageRuns, RefusalKind, UnservedRuns } from '../campaign/attention-tally.ts';
 import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
@@ -106,22 +106,18 @@ interface OutagesDocument {
 }
 
 /** The result of one property over all runs, in a campaign's JSON output. */
-export interface CampaignPropertyDocument {
-  readonly id: string;
-  readonly requirements: readonly string[];
-  readonly kind: PropertyKind;
-  readonly status: PropertyResult['status'];
-  /** How often the property was exercised, summed over the runs. */
-  readonly exercised: number;
-  /** The number of runs that exercised the property. */
-  readonly runs: number;
-  /** The number of runs that ended before the property could be decided. Absent if there are none. */
-  readonly undecidedRuns?: number;
-  /** The first of those runs. */
-  readonly firstUndecided?: CampaignProperty['firstUndecided'];
-  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
-  readonly excused?: NonNullable<PropertyResult['excused']>;
-}
+type CampaignPropertyDocument = Pick<
+  CampaignProperty,
+  | 'id'
+  | 'requirements'
+  | 'kind'
+  | 'status'
+  | 'exercised'
+  | 'runs'
+  | 'undecidedRuns'
+  | 'firstUndecided'
+  | 'excused'
+>;
 
 /** One run that violated a property. */
 export interface FailureDocument {

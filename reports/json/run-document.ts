@@ -1,4 +1,4 @@
-import type { Attempts, Finding, Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
+import type { Attempts, Finding, Measure, PropertyResult, Violation } from '../../sim/index.ts';
 import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import { evidenceFields, evidenceOf } from '../campaign/evidence.ts';
@@ -106,19 +106,10 @@ export interface ShrunkDocument {
 }
 
 /** The result of one property in one run, in JSON output. */
-export interface PropertyDocument {
-  readonly id: string;
-  readonly requirements: readonly string[];
-  readonly kind: PropertyKind;
-  readonly status: PropertyResult['status'];
-  readonly exercised: number;
-  /** Why the run ended before the property could be decided, if it did. */
-  readonly undecided?: string;
-  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
-  readonly excused?: NonNullable<PropertyResult['excused']>;
-  /** Each exemption that has lasted for some time. Absent if there were none. */
-  readonly exemptions?: NonNullable<PropertyResult['exemptions']>;
-}
+type PropertyDocument = Pick<
+  PropertyResult,
+  'id' | 'requirements' | 'kind' | 'status' | 'exercised' | 'undecided' | 'excused' | 'exemptions'
+>;
 
 /** A summary of a violation in JSON output. The report and the trace have the details. */
 export interface ViolationDocument {

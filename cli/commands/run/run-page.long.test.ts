@@ -125,13 +125,14 @@ describe('the HTML report of a run in a browser', () => {
   it('shows every lane at 400 px, and keeps the focus out of the details', async () => {
     const page = await opened(['--scenario', 'faults.yaml', '--nodes', '7', '--seed', '1', '--report']);
     await page.setViewportSize({ width: 400, height: 800 });
-    expect(await page.locator('.timeline').evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+    const hidden = '((box) => box.scrollHeight - box.clientHeight)(document.querySelector(".timeline"))';
+    expect(await page.evaluate(hidden)).toBe(0);
     for (let stop = 0; stop < 80; stop += 1) {
       await page.keyboard.press('Tab');
       const focus = page.locator('.panes :focus, .headline :focus');
       if ((await focus.count()) === 0) continue;
       const [own, details] = [await focus.boundingBox(), await page.locator('.details').boundingBox()];
-      expect(own?.y, await focus.evaluate((element) => element.outerHTML)).toBeLessThan(details?.y ?? NaN);
+      expect(own?.y, await focus.ariaSnapshot()).toBeLessThan(details?.y ?? NaN);
     }
   });
 

@@ -49,9 +49,7 @@ export function listenToKeys(moment: NavigationState): () => void {
     if (next > 0) moment.select(next);
   };
   addEventListener('keydown', onKey);
-  return () => {
-    removeEventListener('keydown', onKey);
-  };
+  return () => removeEventListener('keydown', onKey);
 }
 
 /**

@@ -43,9 +43,7 @@ export function Sequence({
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
-    return () => {
-      observer.disconnect();
-    };
+    return () => observer.disconnect();
   }, [story]);
   const palette = paletteOf(run);
   const { nearestPass } = run.run;

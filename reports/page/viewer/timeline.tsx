@@ -103,9 +103,7 @@ export function Timeline({
       else if (pressed.key === '0') setWindow(wholeRun(run));
     };
     addEventListener('keydown', onKey);
-    return () => {
-      removeEventListener('keydown', onKey);
-    };
+    return () => removeEventListener('keydown', onKey);
   }, [run, selectedAt]);
 
   const timeAt = (x: number): number => window.from + (x / width) * (window.to - window.from);
@@ -123,9 +121,7 @@ export function Timeline({
       turned.preventDefault();
     };
     element.addEventListener('wheel', onWheel, { passive: false });
-    return () => {
-      element.removeEventListener('wheel', onWheel);
-    };
+    return () => element.removeEventListener('wheel', onWheel);
   }, [run, width, window]);
 
   const pointed = ({ offsetX, offsetY }: MouseEvent): number | null =>
@@ -228,14 +224,10 @@ function watchWidth(
 ): (() => void) | undefined {
   const parent = element?.parentElement ?? null;
   if (parent === null) return undefined;
-  const observer = new ResizeObserver(() => {
-    onResize(parent.clientWidth);
-  });
+  const observer = new ResizeObserver(() => onResize(parent.clientWidth));
   onResize(parent.clientWidth);
   observer.observe(parent);
-  return () => {
-    observer.disconnect();
-  };
+  return () => observer.disconnect();
 }
 
 /** Returns the event that is closest to a point of the canvas, or null if none is near. */

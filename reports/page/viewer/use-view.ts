@@ -43,9 +43,7 @@ export function useView(runs: ReadonlyMap<string, DecodedRun>): readonly [View, 
     addEventListener('hashchange', follow);
     // The browser cannot restore the position on a page that a script renders.
     if (hashOf(view, runs) !== hashOf(startOf(runs, view.role), runs)) showTimeline();
-    return () => {
-      removeEventListener('hashchange', follow);
-    };
+    return () => removeEventListener('hashchange', follow);
   }, [runs]);
 
   return [view, change];
