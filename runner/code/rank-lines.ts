@@ -1,4 +1,5 @@
 import type { ChainStep, CodeLine } from '../../reports/index.ts';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import type { ExecutedLine } from './executed-lines.ts';
 
 /** An entry of a causal chain, with the lines that its step has executed. */
@@ -81,7 +82,5 @@ export function locationOf({ file, line }: ExecutedLine): string {
 }
 
 function firstOfEach<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  const firsts = new Map<string, T>();
-  for (const item of items) if (!firsts.has(keyOf(item))) firsts.set(keyOf(item), item);
-  return [...firsts.values()];
+  return groupBy(items, keyOf).map(([first]) => first);
 }

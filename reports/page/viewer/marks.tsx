@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { moment } from '../../../sim/format/text/number-format.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { PageMark } from '../page-data.ts';
 import { xOf, yOf } from './draw-timeline.ts';
 import type { Lanes } from './lanes.ts';
@@ -33,17 +34,13 @@ export function Marks({
   readonly window: TimeWindow;
   readonly width: number;
 }): JSX.Element {
-  const groups = new Map<string, [PageMark, ...PageMark[]]>();
-  for (const mark of run.marks) {
-    if (mark.at < window.from || mark.at > window.to) continue;
-    const key = `${mark.node} ${mark.kind} ${Math.floor(xOf({ window, width }, mark.at) / COLUMN)}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [mark]);
-    else group.push(mark);
-  }
+  const groups = groupBy(
+    run.marks.filter(({ at }) => at >= window.from && at <= window.to),
+    ({ node, kind, at }) => `${node} ${kind} ${Math.floor(xOf({ window, width }, at) / COLUMN)}`,
+  );
   return (
     <div class="lane-marks">
-      {[...groups.values()].map((group) => {
+      {groups.map((group) => {
         const [{ kind, event, at, node }] = group;
         return (
           <button

@@ -49,7 +49,8 @@ export function NodeTable({
             </tr>
           </thead>
           <tbody>
-            {run.nodes.map(({ name }, node) => {
+            {run.states.map((state, node) => {
+              const name = run.nodes[node]?.name;
               const [before, after] = facts[node] ?? [new Map(), new Map()];
               const colour = palette.get(roleAt(run, node, event) ?? '');
               return (
@@ -60,7 +61,7 @@ export function NodeTable({
                       {name}
                     </button>
                   </th>
-                  <td>{plainAt(valueAt(run.states[node] ?? EMPTY, ['is']), event) ?? 'not started'}</td>
+                  <td>{plainAt(valueAt(state, ['is']), event) ?? 'not started'}</td>
                   {columns.map((fact) => (
                     <td key={fact} class={before.get(fact) === after.get(fact) ? '' : 'changed'}>
                       {showsFields[node] === true ? (after.get(fact) ?? '') : ''}
@@ -77,8 +78,6 @@ export function NodeTable({
     </section>
   );
 }
-
-const EMPTY = { key: '', parts: [], events: new Int32Array(), shapes: new Uint8Array(), plain: [] };
 
 function Messages({ run, event, select }: Linking & { readonly event: number }): JSX.Element {
   const messages = inFlight(run, event, MESSAGES_SHOWN + 1);

@@ -23,8 +23,8 @@ it('starts with the part of a passing run from its first fault to the end of its
     { ...line, at: 150_000, nodes: ['ann'] },
     { ...line, at: 200_000, nodes: [] },
   ];
-  const faults = [{ event: 50, from: 50_000, until: null, nodes: [], formatters: '' }];
-  expect(firstWindow({ ...RUN, faults, story: { lines, omitted: [] } })).toEqual({
+  const faultSpans = [{ from: 50_000, until: 60_000 }];
+  expect(firstWindow({ ...RUN, faultSpans, story: { lines, omitted: [] } })).toEqual({
     from: 40_000,
     to: 160_000,
   });

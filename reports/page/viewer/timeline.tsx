@@ -68,7 +68,14 @@ export function Timeline({
       return zoomWindow(run, now, factor, isVisible ? selectedAt : (now.from + now.to) / 2);
     });
 
-  useLayoutEffect(() => watchWidth(canvas.current, setWidth), []);
+  useLayoutEffect(() => {
+    const parent = canvas.current?.parentElement;
+    if (!parent) return undefined;
+    const observer = new ResizeObserver(() => setWidth(parent.clientWidth));
+    setWidth(parent.clientWidth);
+    observer.observe(parent);
+    return () => observer.disconnect();
+  }, []);
   useLayoutEffect(() => {
     const element = canvas.current;
     const context = element?.getContext('2d') ?? null;
@@ -216,18 +223,6 @@ function LaneNames({ run, lanes }: { readonly run: DecodedRun; readonly lanes: L
       ))}
     </div>
   );
-}
-
-function watchWidth(
-  element: HTMLElement | null,
-  onResize: (width: number) => void,
-): (() => void) | undefined {
-  const parent = element?.parentElement ?? null;
-  if (parent === null) return undefined;
-  const observer = new ResizeObserver(() => onResize(parent.clientWidth));
-  onResize(parent.clientWidth);
-  observer.observe(parent);
-  return () => observer.disconnect();
 }
 
 /** Returns the event that is closest to a point of the canvas, or null if none is near. */

@@ -130,12 +130,10 @@ function rarityAmongInputs(
 function fileSpecificity(samples: readonly Sample[]): (file: string) => number {
   const [inside, outside] = [true, false].map((wanted) => {
     const some = samples.filter((sample) => sample.isInScope === wanted);
-    const counts = new Map<string, number>();
-    for (const { lines } of some)
-      for (const file of new Set(lines.map((line) => line.file)))
-        counts.set(file, (counts.get(file) ?? 0) + 1);
+    const files = some.flatMap(({ lines }) => [...new Set(lines.map((line) => line.file))]);
+    const uses = Map.groupBy(files, (file) => file);
     // The addend keeps a file that only a few samples execute from counting as exclusive.
-    return (file: string): number => ((counts.get(file) ?? 0) + 0.1) / (some.length + 1);
+    return (file: string): number => ((uses.get(file)?.length ?? 0) + 0.1) / (some.length + 1);
   }) as [(file: string) => number, (file: string) => number];
   const hasOutside = samples.some((sample) => !sample.isInScope);
   return (file) => (hasOutside ? inside(file) / (inside(file) + outside(file)) : 1);

@@ -164,21 +164,11 @@ function textOf(value: unknown): string {
   return JSON.stringify(toPortable(value));
 }
 
-/** The fields of a violation that a trace of an earlier release can lack. */
-const LATER_FIELDS = [
-  'cause',
-  'remedy',
-  'pattern',
-  'protects',
-  'evidence',
-  'since',
-  'sinceEvent',
-  'request',
-] as const;
-
 /** Returns a violation without the optional fields that the recorded one lacks. */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
   const kept = { ...violation };
-  for (const field of LATER_FIELDS) if (recorded?.[field] === undefined) delete kept[field];
+  const texts = ['cause', 'remedy', 'pattern', 'protects'] as const;
+  const references = ['evidence', 'since', 'sinceEvent', 'request'] as const;
+  for (const field of [...texts, ...references]) if (recorded?.[field] === undefined) delete kept[field];
   return kept;
 }
