@@ -115,7 +115,7 @@ describe('the HTML report of a run in a browser', () => {
     }
     expect(page.url()).toMatch(/zoom=.*node=ctrl2/);
     await page.reload();
-    await expect.poll(async () => (await page.locator('.run').boundingBox())?.y).toBeCloseTo(0, -1);
+    expect((await page.locator('.run').boundingBox())?.y).toBeCloseTo(0, -1);
     for (const url of urls) {
       await page.goBack();
       expect(page.url()).toBe(url);
