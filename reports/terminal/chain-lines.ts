@@ -83,6 +83,10 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
     while (layout.omitted.size < count)
       yield change({ omitted: new Set(optional.slice(0, layout.omitted.size + 1)) });
   }
+  function* fewerClues(min: number): Generator<Layout> {
+    for (let count = layout.clues.flatMap(({ entries }) => entries).length - 1; count >= min; count -= 1)
+      yield change({ clues: withFewerEntries(clues, count) });
+  }
   yield layout;
   yield change({ form: 'packed' });
   yield change({ code: code.slice(0, FEW) });
@@ -94,10 +98,10 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   yield change({ states: layout.states.slice(0, 1) });
   yield* omitUntil(optional.length - FEW);
   yield change({ code: code.slice(0, 1) });
+  yield* fewerClues(FEW);
   yield* omitUntil(optional.length);
   yield change({ form: 'bare' });
-  for (let count = clues.flatMap(({ entries }) => entries).length - 1; count >= 0; count -= 1)
-    yield change({ clues: withFewerEntries(clues, count) });
+  yield* fewerClues(0);
   yield change({ code: [] });
   yield change({ states: [] });
 }
