@@ -98,7 +98,7 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   yield change({ states: layout.states.slice(0, 1) });
   yield* omitUntil(optional.length - FEW);
   yield change({ code: code.slice(0, 1) });
-  yield* fewerClues(FEW);
+  yield* fewerClues(FEW - 1);
   yield* omitUntil(optional.length);
   yield change({ form: 'bare' });
   yield* fewerClues(0);
