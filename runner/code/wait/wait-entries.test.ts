@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ExecutedLine } from '../executed-lines.ts';
 import { DecidingLines } from './deciding-line.ts';
+import { firstStepEntries } from './first-step.ts';
 import { requestEntries } from './request-branches.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';
 import type { Wait } from './wait.ts';
@@ -70,4 +71,14 @@ it('locates a rare effect in the caller of its wrapper', () => {
   const frames = ['clearTimer', 'stepDown'].map((name) => lineOf(name, 'clears timer beat'));
   const line = new DecidingLines(waitOf([step], () => frames)).ofEffect(step, 'clears timer beat');
   expect(line?.inFunction).toBe('stepDown');
+});
+
+it('locates the first step of a wait at the timer that it has set, and not at its message', () => {
+  const began = stepOf(1, 'n0', 'order request', [
+    { kind: 'sets timer', name: 'retry' },
+    { kind: 'sends', name: 'job', to: 'n1', payload: null },
+  ]);
+  const lines = [lineOf('scheduleRetry', 'sets timer retry'), lineOf('forward', 'sends job')];
+  const wait = { ...waitOf([began], () => lines), began };
+  expect(firstStepEntries(wait, new DecidingLines(wait))).toMatchObject([{ line: lines[0] }]);
 });
