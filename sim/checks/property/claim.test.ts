@@ -23,3 +23,12 @@ it.each([
   expect(inRuns(other, claim, other)).toMatchObject([{ ...claim, runs: 1 }]);
   expect(inRuns(claim, other)).toMatchObject([claim]);
 });
+
+it('keeps each cause of a gap, so that accepting one does not accept the other', () => {
+  const claims = ['a, such as x', 'b', 'a, such as y'].map((reason) => missed('it', reason));
+  expect(inRuns(...claims)).toMatchObject([
+    { id: 'unchecked it, a', runs: 2 },
+    { id: 'unchecked it, b', runs: 1 },
+  ]);
+  expect(inRuns(...claims, met('it'))).toMatchObject([{ isMet: true }]);
+});

@@ -138,21 +138,30 @@ export function seen(subject: string, atMicros: Micros): Claim {
 /** A run that has only a warning has come closer to meeting a claim than one with a gap. */
 const PRECEDENCE = ['gap', 'untested', undefined, 'failure'];
 
-/** Combines the claims of each kind and key into the first that has precedence, or the one with the most occurrences. */
+/**
+ * Combines the claims of each kind and key. Those with precedence remain, one for each id, so that an entry of `accept` for one
+ * cause does not hide another. Each is the first, or the one with the most occurrences.
+ */
 export function mergeClaims(claims: readonly Claim[]): Claim[] {
-  const merged = new Map<string, Claim>();
+  const merged = new Map<string, Claim[]>();
   for (const next of claims) {
     const key = `${next.kind} ${next.key ?? ''}`;
-    const first = merged.get(key);
-    merged.set(key, first === undefined ? next : combined(first, next));
+    merged.set(key, withClaim(merged.get(key) ?? [], next));
   }
-  return [...merged.values()];
+  return [...merged.values()].flat();
+}
+
+function withClaim(alike: Claim[], next: Claim): Claim[] {
+  const [first] = alike;
+  if (first?.isMet === true) return alike;
+  if (first === undefined || next.isMet === true) return [next];
+  if (first.severity !== next.severity)
+    return PRECEDENCE.indexOf(next.severity) > PRECEDENCE.indexOf(first.severity) ? [next] : alike;
+  if (alike.every(({ id }) => id !== next.id)) return [...alike, next];
+  return alike.map((each) => (each.id === next.id ? combined(each, next) : each));
 }
 
 function combined(first: Claim, next: Claim): Claim {
-  if (first.isMet === true || next.isMet === true) return first.isMet === true ? first : next;
-  if (first.severity !== next.severity)
-    return PRECEDENCE.indexOf(next.severity) > PRECEDENCE.indexOf(first.severity) ? next : first;
   const shown = (next.times ?? 0) > (first.times ?? 0) ? next : first;
   return next.runs === undefined ? shown : { ...shown, runs: (first.runs ?? 0) + next.runs };
 }
