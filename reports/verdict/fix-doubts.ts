@@ -43,7 +43,9 @@ export function fixDoubts(report: RecheckReport): readonly Claim[] {
 export function withFixCheck(campaign: JudgedCampaign, report: RecheckReport | undefined): JudgedCampaign {
   if (report === undefined) return campaign;
   const { claims, properties, isSingleRun = false } = campaign;
-  const kept = claims.filter(({ scope }) => scope === undefined || !isSingleRun);
+  const kept = claims.filter(
+    ({ scope, severity }) => !isSingleRun || scope === undefined || severity === 'failure',
+  );
   const checked = { ...campaign, claims: [...kept, ...fixDoubts(report)] };
   if (!isSingleRun) return checked;
   // The original run shows whether the system still works, which the few requests of a shrunk run need not.
