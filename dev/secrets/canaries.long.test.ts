@@ -176,6 +176,12 @@ it('leaks nothing in check, whose kept experiment survives a rotation', async ()
   await expectCodes(project, [
     [0, 'init service'],
     [1, 'check --keep --jobs 2 --verbose --junit check.xml -- node service-test.mjs --fail'],
+    [1, 'check --last --verbose'],
+    [1, 'check --last --json'],
+  ]);
+  // The next check replaces the stored result, which has the findings.
+  expect(project.leaks(recording)).toEqual([]);
+  await expectCodes(project, [
     [0, 'check --accept --jobs 1 --json'],
     [0, 'check --jobs 1'],
   ]);
@@ -241,6 +247,7 @@ it('leaks nothing in check --in-place', async () => {
   project.environment = { ...project.environment, DATABASE_URL: servers.url('careless') };
   await expectCodes(project, [
     [1, 'check --in-place --verbose --junit check.xml --out reports/failed -- node service-test.mjs --fail'],
+    [1, 'check --last --verbose --out reports/failed'],
     [0, 'check --in-place --accept --json -- node service-test.mjs'],
     [0, 'check --in-place -- node service-test.mjs'],
   ]);

@@ -270,9 +270,21 @@ it('shows and accepts the result of the last check without running the service',
   writeTree(sandbox.directory, { 'app.cjs': 'process.exit(3);' });
 
   expect(first).toEqual([1, expect.stringContaining('NOT IDEMPOTENT')]);
-  expect(await run('--last', '--verbose')).toEqual(first);
+  const [code, stored] = await run('--last', '--verbose');
+  const [, label, rest] = /^(.*)\n([^]*)/.exec(String(stored)) ?? [];
+  expect(label).toMatch(/^Stored result of the check of lockstep.system.ts at \d{4}-/);
+  expect({ code, rest }).toEqual({ code: first[0], rest: first[1] });
+  expect(JSON.parse(String((await run('--last', '--json'))[1]))).toHaveProperty('storedAt');
+  expect((await run('--last', '--system', `./${USUAL_SYSTEM}`))[0]).toBe(1);
+  expect((await run('--last', '--system', 'lockstep/other.ts'))[0]).toBe(2);
+  expect((await run('--last', '--shard', '1/2'))[0]).toBe(2);
   const accepted = await run('--last', '--accept');
   const entry = /added: (.*)/.exec(String(accepted[1]))?.[1];
   expect(await run('--last', '--accept')).toEqual([0, accepted[1]]);
   expect(readAcceptFile('lockstep/check.yaml', sandbox.directory).accept).toEqual([entry]);
+  // Without its entry, the finding fails the check again.
+  writeTree(sandbox.directory, { 'lockstep/check.yaml': 'accept: []' });
+  expect((await run('--last'))[0]).toBe(2);
+  writeTree(sandbox.directory, { 'reports/out/check/last.json': '{"shown":{"summary":[]}}' });
+  expect((await run('--last'))[0]).toBe(2);
 });

@@ -106,7 +106,7 @@ incomplete, with --require-complete or with requireComplete: true in check.yaml.
   inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
   async execute(request, show, host) {
     if (request.isLast) {
-      const last = lastCheck(request.out, request.accepts, host.directory);
+      const last = lastCheck(request, host.directory);
       const verdict = resultOf(last, last.requiresComplete || show.requiresComplete);
       if (show.json) show.document({ ...last.document, verdict });
       else show.lines(show.quiet ? last.quiet : request.verbose === true ? last.verbose : last.summary);
@@ -133,10 +133,18 @@ incomplete, with --require-complete or with requireComplete: true in check.yaml.
 };
 
 function isLastOf({ positionals, own, raw }: SubcommandArguments): boolean {
-  const isRun = positionals.length > 0 || raw.junit !== undefined || raw.keep !== undefined;
-  if (own['last'] === true && isRun)
-    throw new CommandError('usage', '--last runs nothing, so it takes no test command, --junit or --keep');
-  return own['last'] === true;
+  if (own['last'] !== true) return false;
+  const ofRun = {
+    'test command': positionals[0],
+    '--junit': raw.junit,
+    '--keep': raw.keep,
+    '--shard': raw.shard,
+    '--for': raw.for,
+    '--experiments': own['experiments'],
+  };
+  const [given] = Object.entries(ofRun).find(([, value]) => value !== undefined) ?? [];
+  if (given !== undefined) throw new CommandError('usage', `--last runs nothing, so it takes no ${given}`);
+  return true;
 }
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
