@@ -41,6 +41,7 @@ import { controlInput } from '../../platform/programs/control-run.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';
+import { claimOfObligation } from '../../sim/checks/property/obligations.ts';
 import { allObservers } from '../../sim/runs/results/observers.ts';
 import type { ProgramSupport } from '../../platform/programs/program-support.ts';
 
@@ -200,6 +201,7 @@ export function observerOf(
       duration: input.span.chaos,
       ...(input.features && { features: input.features }),
       ...(probes && { reached: probes.reached() }),
+      claims: system.obligations?.(input, result).map(claimOfObligation) ?? [],
       findings: [
         ...(text === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text }]),
         ...broadEntries(result),

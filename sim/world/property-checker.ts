@@ -32,7 +32,9 @@ import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
 import { defineExcuse } from '../checks/property/excuse.ts';
+import { UNMET } from '../checks/property/claim.ts';
 import type { Claim } from '../checks/property/claim.ts';
+import { claimOfObligation } from '../checks/property/obligations.ts';
 
 /** A jump of the clocks can expire leases and data, on which other properties rely. */
 export const AFTER_CLOCK_JUMP = defineExcuse({
@@ -377,7 +379,12 @@ export class PropertyChecker<T extends ProcessTypes> {
       couldNotFail: (property, reason) => {
         this.tallyOf(property).couldNotFail = reason;
       },
-      claim: (claim) => void this.claims.push(claim),
+      obligation: (result) => void this.claims.push(claimOfObligation(result)),
+      claim: (claim) => {
+        // Verdicts take any other kind from a monitor for a warning.
+        const isWarning = claim.severity === undefined && claim.isMet !== true;
+        this.claims.push(isWarning ? claim : { ...claim, kind: UNMET, key: claim.key ?? claim.kind });
+      },
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
       beginExemption: (property, excuse, { nodes, ...start }) =>
         this.tallyOf(property).beginExemption(

@@ -352,7 +352,7 @@ export class World<T extends ProcessTypes> {
       ...(this.stalled ? { stalled: true } : {}),
       ...(checker.neverStarted !== null && { neverStarted: checker.neverStarted }),
       ...(this.order?.skipped[0] !== undefined && { skippedSteps: this.order.skipped }),
-      ...(checker.claims.length > 0 && { claims: checker.claims }),
+      ...(checker.claims.length > 0 && { monitorObligations: checker.claims }),
       waitingFor: this.waitingFor,
     };
   }

@@ -18,7 +18,7 @@ import { unendedOutage } from './recovery/unended-outage.ts';
 /** The warnings of the ready-made properties. Unlike their other claims, these also apply to a run that is not audited. */
 const PROPERTY_WARNINGS: RunObserver<ProcessTypes> = {
   watches: [],
-  findings: ({ claims = [] }) => ({
+  findings: ({ monitorObligations: claims = [] }) => ({
     findings: claims.flatMap((each) => (each.kind === UNMET ? [] : { ...each, subjects: [] })),
   }),
 };

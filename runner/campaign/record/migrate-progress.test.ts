@@ -44,6 +44,7 @@ it('converts obligations and warnings to claims, and drops those that a run has 
     { id: 'the request', isMet: false, reason: 'because it is unsent', needsCampaign: true },
     { id: 'the build', isMet: false, reason: 'because it is old', isFinal: true },
     { id: 'the requests', isMet: false, reason: 'because none is served', isRequired: true },
+    { id: 'the login', isMet: false, reason: 'because it got 200', isFailure: true },
   ];
   const remarks = [
     { kind: 'unmet-obligation', key: 'the timer', text: 'the timer is short', runs: 1, firstSeed: 3 },
@@ -56,5 +57,6 @@ it('converts obligations and warnings to claims, and drops those that a run has 
     ['the request, because it is unsent', 'gap', 'campaign', undefined],
     ['the build, because it is old', 'gap', undefined, undefined],
     ['the requests, because none is served', 'untested', 'seeds', undefined],
+    ['the login, because it got 200', 'failure', undefined, undefined],
   ]);
 });

@@ -1,5 +1,7 @@
-import { gap, mergeClaims, met, missed, untested } from '../../../sim/checks/property/claim.ts';
+import { failure, mergeClaims } from '../../../sim/checks/property/claim.ts';
 import type { Claim } from '../../../sim/checks/property/claim.ts';
+import { claimOfObligation } from '../../../sim/checks/property/obligations.ts';
+import type { ObligationResult } from '../../../sim/checks/property/obligations.ts';
 import { NO_FIGURES } from '../../../reports/campaign/campaign-figures.ts';
 import type { PooledState } from '../../../reports/campaign/pooled-measure.ts';
 import type { RunTotals } from '../../../reports/campaign/run-totals.ts';
@@ -12,16 +14,8 @@ type PooledOfVersion1 = Omit<PooledState, 'sumParts'> & {
   readonly sumParts?: readonly number[];
 };
 
-/** Whether some run had met an obligation. */
-interface ObligationOfVersion2 extends Partial<
-  Record<'isRequired' | 'isFinal' | 'needsCampaign' | 'isWarning', true>
-> {
-  readonly id: string;
-  readonly isMet: boolean;
-  readonly reason: string;
-  readonly remedy?: string;
-  readonly property?: string;
-}
+/** Whether some run had met an obligation. `isFailure` is set if a run had shown its subject to be wrong. */
+type ObligationOfVersion2 = ObligationResult & { readonly isFailure?: true };
 
 /** A record or a shard of version 2, which release 0.5.0 wrote. Its claims are obligations, and warnings in `attention`. */
 export interface ProgressOfVersion2 extends Omit<CampaignProgressFile, 'state'> {
@@ -40,15 +34,11 @@ export function migrateVersion2({ state, ...rest }: ProgressOfVersion2): Campaig
   return { ...rest, state: { ...state, evidence, attention, claims } };
 }
 
-function claimOf({ id, reason, remedy, property, ...flags }: ObligationOfVersion2): Claim | readonly [] {
-  if (flags.isMet) return met(id);
-  if (flags.isWarning) return [];
-  const create = flags.isRequired ? untested : flags.isFinal ? gap : missed;
-  return {
-    ...create(id, reason, remedy),
-    ...(flags.needsCampaign && { scope: 'campaign' }),
-    ...(property !== undefined && { property }),
-  };
+function claimOf(obligation: ObligationOfVersion2): Claim | readonly [] {
+  const { id, reason, remedy, isMet, isWarning, isFailure } = obligation;
+  if (!isMet && isFailure) return failure(id, reason, remedy);
+  // An unmet warning is among the remarks, with its seed.
+  return !isMet && isWarning ? [] : claimOfObligation(obligation);
 }
 
 /** A record or a shard of version 1, which releases up to 0.4.0 wrote. Each release added fields to it. */

@@ -1,5 +1,7 @@
 import { MILLISECOND } from '../../primitives/clock/micros.ts';
 import { formatDuration } from '../../primitives/clock/duration.ts';
+import { gap, met, missed, untested, warning } from './claim.ts';
+import type { Claim } from './claim.ts';
 
 /** What the user has asked the runs to show, apart from the absence of violations. A trace's header stores it. */
 export interface Obligations {
@@ -32,6 +34,38 @@ export interface DefinitionScope {
 
 /** The scope of a run without a scenario. */
 export const WHOLE_DEFINITION: DefinitionScope = { generatesFaults: true, requests: 'generated' };
+
+/** Whether a run has met an obligation: the form in which a user's code makes a claim. The verdict is incomplete unless some run has. */
+export interface ObligationResult {
+  /** The subject, as reports name it. It is the same in every run. */
+  readonly id: string;
+  readonly isMet: boolean;
+  /** The clause that follows the subject if no run has met it. */
+  readonly reason: string;
+  /** A sentence that says how to meet it. */
+  readonly remedy?: string;
+  /** Set if the verdict is vacuous unless some run has met it. */
+  readonly isRequired?: true;
+  /** Set if no other run can meet it, so that it also counts against a shard. */
+  readonly isFinal?: true;
+  /** Set if a run can miss it by chance, so that it counts only against a whole campaign without violations. */
+  readonly needsCampaign?: true;
+  /** Set if it is only a warning that no run has met it. */
+  readonly isWarning?: true;
+  /** The id of the property that is undecided unless some run has met it, if any. */
+  readonly property?: string;
+}
+
+/** Converts an obligation to its claim. */
+export function claimOfObligation({ id, reason, remedy, property, ...flags }: ObligationResult): Claim {
+  if (flags.isMet) return met(id);
+  const create = flags.isWarning ? warning : flags.isRequired ? untested : flags.isFinal ? gap : missed;
+  return {
+    ...create(id, reason, remedy),
+    ...(flags.needsCampaign && { scope: 'campaign' }),
+    ...(property !== undefined && { property }),
+  };
+}
 
 /** Explains a number of microseconds that is too small, with the text that its author has probably meant. */
 export function unitHint(micros: number): string {

@@ -9,6 +9,7 @@ import type { WorldView } from './world-view.ts';
 import type { EventTime } from './event-time.ts';
 import type { Excuse, ExemptionStart, OpenExemption } from './excuse.ts';
 import type { Claim } from './claim.ts';
+import type { ObligationResult } from './obligations.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.
@@ -197,6 +198,8 @@ export interface Reporter {
    * another run exercises it. `reason` begins with "because", and null withdraws an earlier one.
    */
   couldNotFail?(property: string, reason: string | null): void;
+  /** Records whether the run has met an obligation, as `{ id, isMet, reason }`. The result is incomplete unless some run has. */
+  obligation?(result: ObligationResult): void;
   /** Records a warning or a gap that belongs to no single check, or refutes one. */
   claim?(claim: Claim): void;
   /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */

@@ -71,7 +71,9 @@ export function definitionAudit(run: Omit<AuditedRun, 'view' | 'claim'>): RunObs
     watches: [(view) => ({ parts: (parts = audits.flatMap((each) => each({ ...run, view, claim }) ?? [])) })],
     findings(result, earlier = []) {
       for (const each of parts) each.onResult?.(result, earlier);
-      return { claims: [...(result.claims ?? []).filter(({ kind }) => kind === UNMET), ...claims] };
+      return {
+        claims: [...(result.monitorObligations ?? []).filter(({ kind }) => kind === UNMET), ...claims],
+      };
     },
   };
 }

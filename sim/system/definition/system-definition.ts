@@ -1,4 +1,4 @@
-import type { DefinitionScope } from '../../checks/property/obligations.ts';
+import type { DefinitionScope, ObligationResult } from '../../checks/property/obligations.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../debugging/explain/variation.ts';
@@ -22,7 +22,7 @@ import type { RunObserver, SystemRun } from '../../runs/results/system-run.ts';
 import type { SearchDefaults, SearchSubject } from '../../search/search-subject.ts';
 import type { ClientTerms } from '../../checks/service/client-waits.ts';
 import type { Objectives, StatedObjectives } from '../../checks/service/objectives.ts';
-import type { RunSpec } from '../../world/spec/run-spec.ts';
+import type { RunResult, RunSpec } from '../../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NetworkProfile, NodeSpec } from '../../world/spec/system.ts';
 import type { StatedFaults } from '../../runs/input/drawn-faults.ts';
@@ -243,6 +243,8 @@ export interface DefinedSystem {
   observe?(input: SystemInput, whole: boolean): RunObserver<ProcessTypes>;
   /** Creates the observer that says which of the things that the definition asks for take effect in a run. */
   audit?(input: SystemInput, scope: DefinitionScope): RunObserver<ProcessTypes>;
+  /** Returns further obligations of a run, for a system that wraps another. */
+  obligations?(input: SystemInput, result: RunResult): readonly ObligationResult[];
   /** Classifies client requests and responses. Default: {@link ANY_CLIENT}. */
   readonly clientTerms?: ClientTerms;
   /** Variants of a run with other settings, which `explain` tries. */

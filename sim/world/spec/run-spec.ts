@@ -121,7 +121,7 @@ export interface RunResult {
   /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
   readonly skippedSteps?: readonly number[];
   /** What monitors have claimed, such as that an invariant reads a field which never exists. Absent if nothing. */
-  readonly claims?: readonly Claim[];
+  readonly monitorObligations?: readonly Claim[];
   /** What the system was still waiting for at the end; null if nothing, or unknown. */
   readonly waitingFor: string | null;
 }
