@@ -26,7 +26,7 @@ export class Lacks implements Monitor<ProcessTypes> {
   }
 
   /** Describes a lack during a request that can have caused its response, if there is one. */
-  behind({ node, requestEvent }: Operation): string | undefined {
+  behind({ node, requestEvent }: Pick<Operation, 'node' | 'requestEvent'>): string | undefined {
     const lack = this.latest.get(node);
     return lack !== undefined && lack.event >= requestEvent ? lack.text : undefined;
   }

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
-import { failure } from '../../../sim/checks/property/claim.ts';
 import type { Reporter } from '../../../sim/index.ts';
 import { answersInTheEnd } from '../properties/ready-made/answers-in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
@@ -33,10 +32,47 @@ it.each([
 
 it('a script fails if a monitor claims a failure', async () => {
   const monitor = (_view: unknown, report: Reporter) => ({
-    onEnd: () => report.claim?.(failure('it', 'which broke')),
+    onEnd: () => report.claim?.({ kind: 'broken', severity: 'failure', text: 'it, which broke' }),
   });
   const properties = [{ ...always('it holds', () => true), monitor }];
   await expect(simulate(1, (world) => world.sleep('1s'), { properties })).rejects.toThrow(
     'has failed: it, which broke',
   );
+});
+
+it('a script is incomplete if it misses an obligation of a monitor', async () => {
+  const obligation = { id: 'the cache', isMet: false, reason: 'because it was never hit' };
+  const holds = always('it holds', () => true);
+  const monitor = (_view: unknown, report: Reporter) => ({
+    onEnd: () => (report.exercise('it-holds'), report.obligation?.(obligation)),
+  });
+  const options = { properties: [{ ...holds, monitor }], requireComplete: true };
+  await expect(simulate(1, (world) => world.sleep('1s'), options)).rejects.toThrow(
+    'undecided: the cache, because it was never hit',
+  );
+});
+
+it.each([
+  [
+    'faulty code',
+    'undefined.name',
+    {},
+    /has failed: the server errors of GET http:..app. from .*TypeError.*\n.*tolerate/,
+  ],
+  ['tolerated code', 'undefined.name', { tolerate: ['Cannot read'] }, /^true$/],
+  ['an error that is thrown on purpose', "throw new Error('no stock')", {}, /^true$/],
+  ['a missing command', "spawnSync('git', ['describe']).stdout.toString()", {}, /^false$/],
+])('a script judges a status 500 from %s', async (_name, code, options, outcome) => {
+  const app = programWith(
+    `import { spawnSync } from 'node:child_process'; import http from 'node:http';
+    http.createServer((_, response) => {
+      try { ${code}; } catch (error) { console.error(error); response.writeHead(500).end(); }
+    }).listen(80);`,
+    options,
+  );
+  const judged = simulate(1, async (world) => {
+    await world.start('app', app);
+    expect((await world.fetch('http://app/')).status).toBe(500);
+  });
+  expect(await judged.then(({ complete }) => String(complete), String)).toMatch(outcome);
 });

@@ -68,7 +68,10 @@ export class RunningScript implements ScriptWorld {
     // Each request uses its own connection, so that one that a fault has broken cannot affect the next
     // request.
     const headers = { ...request.headers, connection: 'close' };
-    return fetch(url, { ...request, headers, signal: timeoutSignal(limit / MILLISECOND) });
+    const check = this.run.watchRequest({ ...request, url });
+    const response = await fetch(url, { ...request, headers, signal: timeoutSignal(limit / MILLISECOND) });
+    check(response.status);
+    return response;
   }
 
   async call(node: string, name: string, ...values: readonly unknown[]): Promise<unknown> {

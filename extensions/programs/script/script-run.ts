@@ -11,8 +11,10 @@ import type {
   World,
   Claim,
   RunObserver,
+  WorldView,
 } from '../../../sim/index.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
+import { FaultyCode } from '../properties/audit/faulty-code.ts';
 import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../platform/programs/program-error.ts';
@@ -59,6 +61,7 @@ export class ScriptRun implements UnsettledRun {
   /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
   private readonly calls = new PendingCalls();
+  private faultyCode: FaultyCode | undefined;
   private readonly programs = new Map<string, ProgramProcess>();
   /** The programs that are waiting to be loaded, each with the callback that resumes the script. */
   private waiting: { readonly name: string; readonly done: (failure: Error | null) => void }[] = [];
@@ -89,8 +92,18 @@ export class ScriptRun implements UnsettledRun {
     });
     const input = this.system.generate(seed);
     this.audit = this.system.audit?.(input, { generatesFaults: false, requests: 'listed' });
-    const watch = [() => this.calls, () => this.logs, ...(this.audit?.watches ?? [])];
+    const watch = [
+      () => this.calls,
+      () => this.logs,
+      (view: WorldView<ProcessTypes>) => (this.faultyCode = new FaultyCode(view)),
+      ...(this.audit?.watches ?? []),
+    ];
     this.world = createWorld({ ...this.system.build(input, true), trace, watch });
+  }
+
+  /** What counts against the script, although it has asserted nothing about that. */
+  get claims(): readonly Claim[] {
+    return [...this.warnings, ...(this.faultyCode?.claims ?? [])];
   }
 
   get unsettled(): boolean {
@@ -156,6 +169,16 @@ export class ScriptRun implements UnsettledRun {
       this.resume(() => done(outcome));
     });
     this.world.additions.request(node, body);
+  }
+
+  /**
+   * Returns the function that checks the status of an HTTP request which the script is about to send. The script judges the
+   * status itself, but does not see the error behind it.
+   */
+  watchRequest(request: { readonly url: string; readonly method?: string }): (status: number) => void {
+    const { now: requestedAt, events: requestEvent } = this.world.view;
+    return (status) =>
+      this.faultyCode?.check({ node: SCRIPT_INDEX, request, requestedAt, requestEvent }, status);
   }
 
   /** Returns whether a node's program has finished evaluating its module, or has exited. */

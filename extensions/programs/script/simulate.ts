@@ -34,7 +34,7 @@ let last: Promise<unknown> = Promise.resolve();
 
 /**
  * Runs a scripted test on the virtual clock: the script starts programs, injects faults and asserts. The same seed
- * gives the same run. Rejects if an assertion fails in the script or in a program.
+ * gives the same run. Rejects if an assertion fails in the script or in a program, or if faulty code causes a status 500.
  *
  * ```ts
  * await simulate(42, async (world) => {
@@ -94,7 +94,7 @@ async function runScript(
   const { failure } = outcome;
   const result = run.result(failure === null);
   if (failure === null && result.violation === null) {
-    const own = { watches: [], findings: () => ({ claims: run.warnings }) };
+    const own = { watches: [], findings: () => ({ claims: run.claims }) };
     const found = allObservers([own, ...(run.audit ? [run.audit] : [])]).findings(result);
     const required = properties.flatMap((family) => family.properties.map(({ id }) => id));
     return reported(judged({ ...found, result }, required), options, calledAt);
@@ -114,11 +114,12 @@ function reported(
   { requireComplete = false }: SimulateOptions,
   calledAt: Error,
 ): JudgedResult {
+  const { violation, complete } = result;
   const lines = [
+    ...(violation?.remedy === undefined ? [] : [violation.remedy]),
     ...result.undecided.map((text) => `undecided: ${text}`),
     ...result.warnings.map((text) => `warning: ${text}`),
   ];
-  const { violation, complete } = result;
   const outcome =
     violation !== null ? `has failed: ${violation.message}` : complete ? 'has passed' : 'is incomplete';
   const text = [`simulate: the script ${outcome}`, ...lines].join('\n  ');

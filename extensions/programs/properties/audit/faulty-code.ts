@@ -1,4 +1,4 @@
-import type { Claim, Micros } from '../../../../sim/index.ts';
+import type { Claim, Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
 import { failure, missed } from '../../../../sim/checks/property/claim.ts';
 import { normalizeMessage } from '../../../../sim/checks/property/signature.ts';
 import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
@@ -10,40 +10,62 @@ import { isEngineError, isTolerated, parseLoggedError } from '../../runtime/tole
 import { Lacks } from '../lacks.ts';
 import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
 import { kindOf, trackOperations } from '../ready-made/operations.ts';
+import type { Operation } from '../ready-made/operations.ts';
 
 const INTERNAL_SERVER_ERROR = 500;
+
+/** The part of an operation that says when and by whom its request was sent. */
+export type SentRequest = Pick<Operation, 'node' | 'request' | 'requestedAt' | 'requestEvent'>;
 
 /**
  * A fault excuses the server errors around it, whatever their cause. But if the project's own code has logged an error of
  * the language during such a request, that code is faulty, whether or not a fault has led there. It is only
  * a gap if something that the simulation lacks can have caused it.
  */
+export class FaultyCode implements Monitor<ProcessTypes> {
+  readonly parts: readonly [Lacks];
+  /** One claim for each such response. */
+  readonly claims: Claim[] = [];
+  private readonly view: WorldView<ProcessTypes>;
+  private last: { readonly at: Micros; readonly message: string; readonly place: string } | undefined;
+
+  constructor(view: WorldView<ProcessTypes>) {
+    this.view = view;
+    this.parts = [new Lacks(view)];
+  }
+
+  /** Checks a response that has just arrived. */
+  check(sent: SentRequest, status: number | undefined): void {
+    const { last } = this;
+    if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < sent.requestedAt) return;
+    const subject = `the server errors of ${kindOf(sent.request)} from ${last.place} (${normalizeMessage(last.message)})`;
+    const remedy = "Fix it, or name the error in the program's option tolerate.";
+    if (this.parts[0].behind(sent) === undefined)
+      this.claims.push(failure(subject, 'because faulty code has logged this', remedy));
+    else this.claims.push(missed(subject, 'which followed something that is not simulated', remedy));
+  }
+
+  onNote(node: NodeIndex, observed: unknown): void {
+    const note = observed as LogNote | null;
+    if (note?.kind !== 'log' || note.level !== 'error') return;
+    const text = readableLine(note.text);
+    const { message, place } = parseLoggedError(text);
+    if (!isEngineError(message) || place === null || place.includes('node_modules')) return;
+    if (isTolerated(text, programOf(this.view.state(node))?.invocation.tolerate ?? [])) return;
+    this.last = { at: this.view.now, message, place };
+  }
+}
+
+/** Checks the responses to the workload with {@link FaultyCode}, if the system has `noServerErrors`. */
 export const faultyCodeAudit: Audit = ({ view, claim }) => {
-  const found: Claim[] = [];
-  let last: { readonly at: Micros; readonly message: string; readonly place: string } | undefined;
-  const lacks = new Lacks(view);
+  const faulty = new FaultyCode(view);
   return {
-    parts: [lacks],
+    parts: [faulty],
     ...trackOperations(view, (operation) => () => {
-      const { status } = Object(operation.response) as HttpResponse;
-      if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < operation.requestedAt) return;
-      const subject = `the server errors of ${kindOf(operation.request)} from ${last.place} (${normalizeMessage(last.message)})`;
-      const remedy = "Fix it, or name the error in the program's option tolerate.";
-      if (lacks.behind(operation) === undefined)
-        found.push(failure(subject, 'because faulty code has logged this', remedy));
-      else found.push(missed(subject, 'which followed something that is not simulated', remedy));
+      faulty.check(operation, (Object(operation.response) as HttpResponse).status);
     }),
-    onNote(node, observed) {
-      const note = observed as LogNote | null;
-      if (note?.kind !== 'log' || note.level !== 'error') return;
-      const text = readableLine(note.text);
-      const { message, place } = parseLoggedError(text);
-      if (!isEngineError(message) || place === null || place.includes('node_modules')) return;
-      if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return;
-      last = { at: view.now, message, place };
-    },
     onResult({ properties }) {
-      if (properties.some(({ id }) => id === NO_SERVER_ERRORS)) for (const each of found) claim(each);
+      if (properties.some(({ id }) => id === NO_SERVER_ERRORS)) for (const each of faulty.claims) claim(each);
     },
   };
 };
