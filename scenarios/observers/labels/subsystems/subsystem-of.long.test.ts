@@ -53,7 +53,9 @@ it('shows the step that reset the leaderless timer in the report of a missed war
     'properties: [flapping-does-not-silence]',
   ]);
   expect(report).toMatch(/✗ flapping-does-not-silence violated [^;]+; supports "leaderless warning"/);
-  expect(report).toMatch(/Code that ran .*core\/controller\/leaderless\/leaderless\.ts:\d+/);
+  expect(report).toMatch(
+    /The step from which the deadline counts \S+ ctrl\d \S*core\/controller\/leaderless\/leaderless\.ts:\d+/,
+  );
   const [, node] = /found (ctrl\d) logs no leaderless WARNING/.exec(report) ?? [];
   expect(report).toMatch(/the deadline counts from here.*leaderless since: 0:00\.000 → 0:0\d/);
   expect(report).toMatch(
