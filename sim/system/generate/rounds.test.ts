@@ -48,9 +48,9 @@ function warningsOf(parts: object) {
   return audit?.findings(result).claims?.filter(({ isMet, severity }) => !isMet && severity === undefined);
 }
 
-it('about half of the seeds have rounds, and the others keep their plans', () => {
+it('about three quarters of the seeds have rounds, and the others keep their plans', () => {
   const [inputs, without] = [inputsOf(), inputsOf({ faults: { except: ['rounds'] } })];
-  expect(inputs.filter(hasRounds).length / SEEDS.length).toBeCloseTo(0.5, 0.5);
+  expect(inputs.filter(hasRounds).length / SEEDS.length).toBeCloseTo(0.75, 0.5);
   expect(without.filter(hasRounds)).toEqual([]);
   for (const [seed, input] of inputs.entries()) if (!hasRounds(input)) expect(input).toEqual(without[seed]);
 });
@@ -63,7 +63,7 @@ it('most divisions begin when the one before ends', () => {
   expect(follows.filter(Boolean).length / follows.length).toBeGreaterThan(0.6);
 });
 
-it.each([40, 4000])('the longest rounds last twice the timeout of %i ms that the settings give', (ms) => {
+it.each([40, 4000])('rounds last up to 16 heartbeats, if the settings give a timeout of %i ms', (ms) => {
   const system = define({
     faults: ['rounds'],
     settings: { timeout: { kind: 'duration', default: '1s', summary: '' } },
@@ -72,7 +72,21 @@ it.each([40, 4000])('the longest rounds last twice the timeout of %i ms that the
   const lengths = SEEDS.flatMap(
     (seed) => system.generate(seed, undefined, { timeout: ms * MILLISECOND }).plan.faults,
   ).map(({ fault }) => lengthOf(fault));
-  expect(Math.max(...lengths) / (ms * MILLISECOND)).toBeCloseTo(2, 1);
+  const longest = Math.max(...lengths) / (ms * MILLISECOND);
+  expect(longest).toBeGreaterThan(2);
+  expect(longest).toBeLessThanOrEqual(4);
+});
+
+it('in some runs, most requests go to a member that has just been cut off', () => {
+  const requests = { a: [payloadOf('write')], b: [payloadOf('write')], c: [payloadOf('write')] };
+  const shares = inputsOf({ faults: ['rounds'], requests }).map(({ plan }) => {
+    const aimed = plan.requests.filter(({ at, node }) => {
+      const fault = plan.faults.findLast((each) => each.at <= at)?.fault;
+      return fault?.kind === 'partition' && fault.groups[0]?.includes(node) === true;
+    });
+    return aimed.length > 40 ? aimed.length / plan.requests.length : 0;
+  });
+  expect(Math.max(...shares)).toBeGreaterThan(0.9);
 });
 
 it.each<[string, object, boolean?]>([

@@ -23,7 +23,9 @@ export interface RoundChoices {
   readonly timers: () => readonly ObservedTimer[];
 }
 
-/** The share of runs that begin with rounds. */
+type Sides = readonly [few: readonly string[], rest: readonly string[]];
+
+/** The share of runs that begin with mixed rounds, and the share of the others that begin with turns. */
 const SHARE = 0.5;
 const MAX_ROUNDS = 40;
 /** The longest delay of a `slow` fault. A copy of a message comes no later than such a fault could make it. */
@@ -31,17 +33,22 @@ const MAX_AGE = 30 * SECOND;
 
 /**
  * Replaces the first faults and requests of some runs with rounds. Each round divides the members in another way, and has
- * a request. The next one follows at once, so a member that has fallen behind cannot catch up before it is needed for a
+ * requests. The next one follows closely, so a member that has fallen behind cannot catch up before it is needed for a
  * quorum. Independent faults rarely achieve that: they either leave a gap, or overlap and prevent all progress.
  */
 export function withRounds(input: SystemInput, choices: RoundChoices): SystemInput {
   const { seed, plan, span } = input;
   const stream = streams(seed).stream('generate/rounds');
-  const timers = stream.chance(SHARE) ? pacingTimers(choices.timers(), span.chaos) : [];
+  const isMixed = stream.chance(SHARE);
+  const timers = isMixed || stream.chance(SHARE) ? pacingTimers(choices.timers(), span.chaos) : [];
   if (timers.length === 0) return input;
   // Longer timers are likelier, because they detect failures.
-  const { delay } = stream.weighted(timers.map((timer) => [timer, timer.delay[1]] as const));
-  const rounds = new Rounds(stream, stream.int(...delay), input, choices);
+  const { delay, isTimeout } = stream.weighted(timers.map((timer) => [timer, timer.delay[1]] as const));
+  // A protocol may have no timer for its timeout, and look at the clock on each tick instead.
+  const ticks = isMixed || isTimeout ? 1 : stream.int(4, 8);
+  const rounds = new Rounds(stream, ticks * stream.int(...delay), choices);
+  if (isMixed) rounds.addMixed(input);
+  else rounds.addTurns(input);
   const merged = <Item extends { readonly at: Micros }>(own: Item[], others: readonly Item[]): Item[] =>
     [...own.filter(({ at }) => at < span.chaos), ...others.filter(({ at }) => at >= rounds.end)].toSorted(
       (a, b) => a.at - b.at,
@@ -61,12 +68,20 @@ class Rounds {
   private readonly stream: Stream;
   private readonly timeout: Micros;
   private readonly choices: RoundChoices;
+  private readonly candidates: readonly Omit<TimedRequest, 'at'>[];
 
-  constructor(stream: Stream, timeout: Micros, { profile, span }: SystemInput, choices: RoundChoices) {
+  constructor(stream: Stream, timeout: Micros, choices: RoundChoices) {
     this.stream = stream;
     this.timeout = timeout;
     this.choices = choices;
-    const { nodes, members, faults: kinds, requests } = choices;
+    const { nodes, requests } = choices;
+    this.candidates = nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  }
+
+  /** Draws rounds that are independent of each other, and often end in the middle of an election. */
+  addMixed({ profile, span }: SystemInput): void {
+    const { stream, choices, candidates } = this;
+    const { members, faults: kinds } = choices;
     const network = { ...profile.network, ...choices.network };
     // A restart matters after quick progress, and a late message during an election, which restarts would interrupt.
     const hasRestarts = stream.chance(0.5) && kinds.includes('crash');
@@ -77,16 +92,18 @@ class Rounds {
       choices.network.duplicate !== 0 &&
       kinds.includes('duplicate') &&
       kinds.includes('slow');
-    const candidates = nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
     for (let round = 0; round < MAX_ROUNDS && this.end < span.chaos; round += 1) {
       const at = this.end;
       // A short round ends before any node notices it, and a long one leads to an election.
       const length = stream.chance(0.6) ? this.timeouts(0.1, 0.5) : this.timeouts(1, 2);
       const overlap = isSlow && stream.chance(0.4) ? this.timeouts(0, 1) : 0;
-      for (const fault of this.division(length + overlap)) this.faults.push({ at, fault });
+      if (!stream.chance(0.15))
+        for (const fault of this.division(this.sides(), 0.25, length + overlap))
+          this.faults.push({ at, fault });
       if (candidates.length > 0)
         this.requests.push({ at: at + this.upTo(length / 4), ...stream.pick(candidates) });
-      if (hasRestarts && stream.chance(0.5)) this.addRestart(at + this.upTo(length), hasCopies);
+      if (hasRestarts && stream.chance(0.5))
+        this.addRestart(at + this.upTo(length), stream.pick(members), hasCopies);
       this.end += length;
     }
     // Slow links lengthen each step of an election, so that a round can end between two of them.
@@ -97,9 +114,37 @@ class Rounds {
         this.faults.push({ at: 0, fault: { kind: 'slow', target, latency: [0, slowest], for: lasts } });
   }
 
+  /**
+   * Draws rounds in which the members take turns at being cut off, mostly for long enough to be replaced. Those that have
+   * fallen behind are then needed for the next quorum.
+   */
+  addTurns({ span }: SystemInput): void {
+    const { stream, choices, candidates } = this;
+    const restarts = choices.faults.includes('crash') ? stream.pick([0, 0.5]) : 0;
+    const breaks = stream.pick([0, 0.7]);
+    const bursts = stream.pick([0, 0.5]);
+    const partitions = stream.pick([0.5, 1]);
+    let few: readonly string[] = [];
+    for (let round = 0; round < MAX_ROUNDS && this.end < span.chaos; round += 1) {
+      const [at, length] = [this.end, this.timeouts(1, 2)];
+      const sides = this.sides(stream.chance(0.8) ? few : []);
+      [few] = sides;
+      for (const fault of this.division(sides, partitions, length)) this.faults.push({ at, fault });
+      for (const node of stream.chance(restarts) ? choices.members : [])
+        if (stream.chance(0.5)) this.addRestart(at, node, false);
+      // The minority gets writes that it cannot commit, and reads that it must not answer.
+      const cutOff = candidates.filter(({ node }) => few.includes(node));
+      const near = cutOff.length > 0 ? cutOff : candidates;
+      const burst = stream.chance(bursts) ? [near, candidates, candidates, candidates] : [];
+      for (const some of candidates.length > 0 ? [near, near, ...burst] : [])
+        this.requests.push({ at: at + this.upTo(length / 2), ...stream.pick(some) });
+      // After a short break, the next round meets a member that is still rejoining.
+      this.end += length + (stream.chance(breaks) ? this.timeouts(0.1, 0.4) : 0);
+    }
+  }
+
   /** Restarts a member before any other can notice. With `hasCopies`, it may then get old messages again. */
-  private addRestart(at: Micros, hasCopies: boolean): void {
-    const node = this.stream.pick(this.choices.members);
+  private addRestart(at: Micros, node: string, hasCopies: boolean): void {
     const down = this.timeouts(0.01, 0.01);
     this.faults.push({ at, fault: { kind: 'crash', node, for: down } });
     const back = at + down + MILLISECOND;
@@ -107,15 +152,18 @@ class Rounds {
       this.faults.push({ at: back, fault: { kind: 'redeliver', node } });
   }
 
-  /** Draws the faults that separate a minority of the members from some or all of the others, or none. */
-  private division(lasts: Micros): readonly Fault[] {
+  /** Draws a minority of the members, which has none of `spared`, and returns it with the rest. */
+  private sides(spared: readonly string[] = []): Sides {
+    const order = this.stream.shuffle(this.choices.members.filter((node) => !spared.includes(node)));
+    const size = this.stream.int(1, Math.floor(this.choices.members.length / 2));
+    return [order.slice(0, size), [...order.slice(size), ...spared]];
+  }
+
+  /** Draws the faults that separate a minority from some or all of the others. `partitions` is the chance of a clean split. */
+  private division([few, rest]: Sides, partitions: number, lasts: Micros): readonly Fault[] {
     const { stream } = this;
-    const { nodes, members, faults } = this.choices;
-    if (stream.chance(0.15)) return [];
-    const order = stream.shuffle(members);
-    const few = order.slice(0, stream.int(1, Math.floor(members.length / 2)));
-    const rest = order.slice(few.length);
-    if (stream.chance(0.25)) {
+    const { nodes, faults } = this.choices;
+    if (stream.chance(partitions)) {
       const near = nodes.filter((node) => few.includes(node) || (!rest.includes(node) && stream.chance(0.5)));
       return [
         { kind: 'partition', groups: [near, nodes.filter((node) => !near.includes(node))], for: lasts },
