@@ -1,8 +1,12 @@
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { useSecretsOf } from '../../../../../platform/secrets/secrets.ts';
 import { programLabels } from '../../../runtime/labels/labels.ts';
 import { formatFrames } from './format-frames.ts';
 import { END_HEADERS, FRAME, PREFACE, encodeFrame } from './frames.ts';
 import { encodeFields } from './header-block.ts';
+
+// Labels hide the secrets of the programs that earlier files of this worker have loaded.
+beforeEach(() => useSecretsOf(import.meta.dirname));
 
 function wordsOf(...parts: readonly Buffer[]): string | undefined {
   const data = Buffer.concat(parts).toString('latin1');
