@@ -18,6 +18,7 @@ import type { Obstacle } from '../../../sim/checks/property/acceptance-result.ts
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { isUp } from '../../nodes/balancer/server-health.ts';
 import { BALANCER } from '../../nodes/raft-cluster/system.ts';
+import { lastIndexOf } from '../tracking/log-reading.ts';
 import { balancerOf } from '../tracking/balancer-of.ts';
 import { declared, eventually } from '../declaration.ts';
 import { Checker } from '../checker.ts';
@@ -66,7 +67,8 @@ const SETTLED_SLOWDOWN = 10;
  * - A run is exempt if its timeouts are too short for its network and disks, or its profile has over 5 % loss, a
  *   bandwidth limit or saves over 100 ms. So is one whose quiet period is too short, or that has no connected majority
  *   or more than nine voters.
- * - A member that joins after the faults gets a round trip for each batch of the log, and the time to settle, from then.
+ * - A member gets a round trip for each batch of entries that it lacks at the end of the faults, or when it joins
+ *   later. If it still lags at the end, and that time has not passed, the run checks the others and is no evidence.
  * - The term may grow after a transfer, or if loss, saves over 10 ms or a short lease can depose a leader.
  * - A failed operation is exempt if its client has another read, or write, served. It is also exempt if random loss, a
  *   short client timeout, a queue left from the faults, a drawn session limit or the balancer's settings explain it.
@@ -103,8 +105,8 @@ class RecoveryMonitor extends Checker {
   private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
   /** The true time of the next check. */
   private nextCheckAt = Infinity;
-  /** By node: its incarnation, and the true time of the check that first saw it, unless it is from the time of the faults. */
-  private readonly joined: { readonly incarnation: number | undefined; readonly at: Micros }[] = [];
+  /** By node: its incarnation at the last check, and the true time by which that must have caught up. */
+  private readonly catchUps: { readonly incarnation: number | undefined; readonly due: Micros }[] = [];
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     super(context, view, report);
@@ -146,9 +148,11 @@ class RecoveryMonitor extends Checker {
       return;
     }
     for (let node = 0; node < this.view.nodeCount; node += 1) {
-      const [incarnation, known] = [asImage(this.view.durable(node))?.incarnation, this.joined[node]];
-      if (known === undefined || known.incarnation !== incarnation)
-        this.joined[node] = { incarnation, at: known === undefined ? -Infinity : now };
+      const image = asImage(this.view.durable(node));
+      const [incarnation, known] = [image?.incarnation, this.catchUps[node]];
+      if (known !== undefined && known.incarnation === incarnation) continue;
+      const time = this.catchUpTime(image === undefined ? 0 : lastIndexOf(image.log));
+      this.catchUps[node] = { incarnation, due: Math.max(now, this.due) + time };
     }
     const isPastBound = now >= this.due;
     if (isPastBound && this.term < 0) {
@@ -175,14 +179,17 @@ class RecoveryMonitor extends Checker {
     const { view } = this;
     if (this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
     if (!hasWorkingMajority(view, this.connectivity, this.from)) return;
+    this.checkSettled(true);
+    const isWaiting = this.missing !== null;
     const all = reachabilityIn(view, this.connectivity);
-    this.checkSettled(true, {
-      ...all,
-      reaches: (leader, node) => all.reaches(leader, node) && view.now >= this.caughtUpBy(leader, node),
-    });
-    this.report.exercise('recovers');
+    const mayLag = (leader: number, node: number): boolean =>
+      view.now < (this.catchUps[node]?.due ?? 0) &&
+      (this.stateOf(node)?.commit ?? 0) < (this.stateOf(leader)?.commit ?? 0);
+    const reaches = (leader: number, node: number): boolean =>
+      all.reaches(leader, node) && !mayLag(leader, node);
+    const missing = isWaiting ? whyUnsettled(view, { ...all, reaches }, this.growth) : null;
     const reasons: Obstacle[] = [];
-    if (this.missing !== null) reasons.push(this.missing);
+    if (missing !== null) reasons.push(missing);
     const grown = this.highestTerm();
     if (leadersAreSteady(this.context) && !this.handedOver && grown > this.term)
       reasons.push({
@@ -190,6 +197,8 @@ class RecoveryMonitor extends Checker {
         what: `the term has grown from ${this.term} to ${grown} since a leader was due`,
       });
     reasons.push(...this.unserved.outstanding());
+    if (reasons.length === 0 && isWaiting) return;
+    this.report.exercise('recovers');
     if (reasons.length === 0) {
       const at = this.time.from;
       if (at >= 0) measureTime(this.report, 'recoveryMs', { at: view.recoveryFrom }, { at });
@@ -207,20 +216,21 @@ class RecoveryMonitor extends Checker {
     });
   }
 
-  /** Returns the true time by which a member that has joined after the faults must have its leader's log. */
-  private caughtUpBy(leader: number, node: number): Micros {
+  /** Returns the time in which a log that ends at `last` can get all entries of the others, or a snapshot and the rest. */
+  private catchUpTime(last: number): Micros {
     const { options, profile } = this.context;
-    const batches = Math.ceil((this.stateOf(leader)?.commit ?? 0) / options.maxAppendEntries);
+    let lacking = 0;
+    for (let node = 0; node < this.view.nodeCount; node += 1) {
+      const log = asImage(this.view.durable(node))?.log;
+      if (log !== undefined) lacking = Math.max(lacking, lastIndexOf(log) - Math.max(last, log.baseIndex));
+    }
     const exchange = longestRoundTrip(this.context) + profile.disk.latency[1];
-    return (this.joined[node]?.at ?? -Infinity) + batches * exchange + this.settlingTime;
+    return Math.ceil(lacking / options.maxAppendEntries) * exchange + this.settlingTime;
   }
 
-  private checkSettled(
-    isPastBound: boolean,
-    network = reachabilityIn(this.view, this.connectivity),
-  ): boolean {
+  private checkSettled(isPastBound: boolean): boolean {
     const { now } = this.view;
-    const missing = whyUnsettled(this.view, network, this.growth);
+    const missing = whyUnsettled(this.view, reachabilityIn(this.view, this.connectivity), this.growth);
     this.time.record(now, missing === null, this.highestTerm(), this.handedOver);
     if (isPastBound && (this.settledAt < 0 || this.unserved.lastStartedAt > this.settledAt)) {
       this.missing = missing;

@@ -38,6 +38,8 @@ class RefusalMonitor extends Checker {
   private readonly maxPending = limitOf('forwardedRequests', this.controller);
   /** By leader: its join in progress. */
   private readonly joins = new Map<number, StartedJoin>();
+  /** By leader: the number of the last join that it has begun. */
+  private readonly lastBegun = new Map<number, number>();
   /** By controller and request id: the true time and the event in which a request without a response has arrived. */
   private readonly open = new Map<number, Map<number, { readonly at: Micros; readonly event: number }>>();
 
@@ -47,8 +49,9 @@ class RefusalMonitor extends Checker {
   }
 
   onSend(leader: number, node: number, payload: Payload): void {
-    if (payload.kind === 'join-check' && this.joins.get(leader)?.join !== payload.join)
-      this.joins.set(leader, this.startingNow(payload.join, node));
+    if (payload.kind !== 'join-check' || this.joins.get(leader)?.join === payload.join) return;
+    this.joins.set(leader, this.startingNow(payload.join, node));
+    this.lastBegun.set(leader, payload.join);
   }
 
   onNote(node: number, note: Note): void {
@@ -107,9 +110,13 @@ class RefusalMonitor extends Checker {
     const hasOther = (): boolean => this.joins.has(leader) || hasUnfinishedJoin(this.view, leader, node);
     const isFull = (this.open.get(leader)?.size ?? 0) >= this.maxPending;
     // The refusing step may have begun that join, which shows only once the step's saves are durable.
-    if (!isFull && !hasOther()) yield* this.waits.untilIdle(leader);
+    const before = this.lastBegun.get(leader);
+    if (!isFull && !hasOther()) {
+      yield* this.waits.whileUp(leader, this.view.now);
+      if (this.connectivity.time.isBusy(leader)) yield* this.waits.untilServed(leader);
+    }
     const reasons: Reasons = [
-      ['another unfinished join', hasOther()],
+      ['another unfinished join', hasOther() || this.lastBegun.get(leader) !== before],
       [FULL_QUEUE, isFull],
     ];
     this.check(leader, what, reasons, node);

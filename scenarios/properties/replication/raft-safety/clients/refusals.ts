@@ -21,7 +21,8 @@ interface RefusedEntry {
 /**
  * Checks refused-has-no-effect. A refusal other than UNKNOWN_OUTCOME tells the client that its request had no
  * effect, so the entry that was appended for it must never be committed. After a session error, it may be
- * committed but must not take effect. A retry of the same command has its own entry, and is not affected.
+ * committed but must not take effect. A retry of the same command has its own entry, and is not affected. A forwarded
+ * request is exempt once the network has delivered it twice, because a leader keeps no record of those.
  */
 export class Refusals extends SafetyChecker {
   /**
