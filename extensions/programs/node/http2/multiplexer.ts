@@ -179,9 +179,10 @@ export class Multiplexer {
     this.scheduleFlush();
   }
 
-  /** Calls back when the socket has taken the frames that are being sent. */
+  /** Calls back when the socket has taken the frames that are being sent, or when the session has ended. */
   afterWrite(done: () => void): void {
-    this.#written.push(done);
+    if (this.isDestroyed) this.#tasks.add(done);
+    else this.#written.push(done);
     this.scheduleFlush();
   }
 
@@ -205,6 +206,12 @@ export class Multiplexer {
     this.#output.push(
       ...headerFrames({ type, flags, stream, payload }, this.remoteSettings.maxFrameSize).map(encodeFrame),
     );
+  }
+
+  /** Nothing is written after this, so nobody may go on waiting for a write. */
+  protected markDestroyed(): void {
+    this.isDestroyed = true;
+    for (const done of this.#written.splice(0)) this.#tasks.add(done);
   }
 
   protected isOwn(id: number): boolean {

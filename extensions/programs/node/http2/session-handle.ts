@@ -83,6 +83,7 @@ export abstract class SessionHandle extends Multiplexer {
   consume(): void {
     this.socket = this.ownersSocket();
     this.socket.on('data', (data: Buffer) => this.#receive(data)).resume();
+    this.#delayClose(this.socket);
   }
 
   /** Ignores data that Node has read from the socket's buffer, because the socket has emitted that too. */
@@ -162,9 +163,19 @@ export abstract class SessionHandle extends Multiplexer {
       this.goaway(this.#failureCode ?? code ?? CODE.none, 0);
       this.flush();
     }
-    this.isDestroyed = true;
+    this.markDestroyed();
     for (const { done } of this.#pings.splice(0)) setImmediate(() => done(false));
     this.ondone?.();
+  }
+
+  /** Node must handle the received frames before it learns that the socket has closed, which cancels the streams. */
+  #delayClose(socket: Duplex): void {
+    const onClose = socket.listeners('close').findLast(({ name }) => name === 'socketOnClose');
+    if (onClose === undefined) return;
+    socket.off('close', onClose).on('close', () => {
+      if (this.isReceiving) setImmediate(() => onClose.call(socket));
+      else onClose.call(socket);
+    });
   }
 
   #awaitAck(
