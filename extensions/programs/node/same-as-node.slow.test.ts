@@ -55,3 +55,9 @@ it("emits Node's once-per-process warnings again in each start of a program", as
   const first = await runSimulated(file);
   expect(await runSimulated(file)).toEqual(first);
 });
+
+it("does not report an earlier run's error of OpenSSL", async () => {
+  const file = fileURLToPath(new URL('openssl-errors.mjs', FOLDER));
+  await runSimulated(file);
+  expect(await runSimulated(file)).toEqual(onRealMachine(file));
+});

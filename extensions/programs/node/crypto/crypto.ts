@@ -114,6 +114,14 @@ function setFips(isWanted: unknown): void {
     unsupportedFunction('crypto.setFips', PROCESS_WIDE_HINT)();
 }
 
+/**
+ * Empties OpenSSL's error queue, which all runs of a thread share. Some calls leave an error there, and others report it
+ * in place of their own. Node has no function for this, but `getFips` does it.
+ */
+export function clearOpenSslErrors(): void {
+  crypto.getFips();
+}
+
 /** The asynchronous `crypto` functions that have a `…Sync` counterpart and exist in this version of Node. */
 const WITH_SYNCHRONOUS_FORM = ['argon2', 'checkPrime', 'hkdf', 'pbkdf2', 'scrypt'].filter(
   (name) => name in crypto,

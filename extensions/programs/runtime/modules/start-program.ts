@@ -13,6 +13,7 @@ import type { SourceLocations } from './source-locations.ts';
 import { isTypeScriptLoader } from './typescript-hooks.ts';
 import { programConsole } from '../../node/process/console.ts';
 import { guardRealApi, withApiGuards } from '../../node/api/guard-api.ts';
+import { clearOpenSslErrors } from '../../node/crypto/crypto.ts';
 import { capturePrimordials } from '../../node/internal/node-source.ts';
 
 /** A module that runs before the entry, as with `node --require` or `node --import`. */
@@ -40,6 +41,7 @@ export function startProgram(
   guardRealApi();
   capturePrimordials();
   guardLocks();
+  clearOpenSslErrors();
   isolate(started);
   const require = createBuiltinRequire();
   started.requireBuiltin = require;
