@@ -10,7 +10,8 @@ export const NORMALISATIONS: Readonly<Record<string, string>> = {
   'language and time zone': "They are `en-US` and UTC, unless the program's environment sets others.",
   '`Blob.stream`': 'It yields one chunk.',
   '`fetch`': 'Its default headers and its keep-alive timeout do not depend on the version.',
-  '`node:http2`': 'Its frames and initial settings do not depend on the version.',
+  '`node:http2`':
+    'Only its initial settings and the encoding of frames are fixed. The rest follows the running Node, so hashes can differ between versions.',
   '`node:sqlite`': 'It always has the same version of SQLite.',
   TypeScript:
     "It runs with enums and decorators, so `process.features.typescript` is `transform`. Only `node app.ts` follows Node's own type stripping.",
