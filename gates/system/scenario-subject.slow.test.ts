@@ -24,9 +24,13 @@ describe('a gate over a scenario', () => {
   it('requires no property to be exercised if it has a single run, as a regression test does', async () => {
     expect(await said('swarm', { runs: 1, seed: 42 })).toBeNull();
     const exercise = ['election-contested'];
-    expect(await said('swarm', { runs: 1, seed: 42, exercise })).toContain('  election-contested: ');
+    expect(await said('swarm', { runs: 1, seed: 42, exercise })).toContain(
+      ' election-contested was never exercised',
+    );
     // A single run that comes from the environment does not make it a regression test.
-    expect(await said('swarm', { runs: 9, seed: 42 }, 1)).toContain('  election-contested: ');
+    expect(await said('swarm', { runs: 9, seed: 42 }, 1)).toContain(
+      ' election-contested was never exercised',
+    );
   });
 
   it('finds the scenario file beside the test', async () => {

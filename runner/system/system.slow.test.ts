@@ -243,7 +243,7 @@ it('a campaign whose requests never arrive is reported as vacuous', async () => 
   writeFileSync(join(sandbox.directory, 'my.ts'), HEAD + code);
   expect(await run('--system', 'my.ts', '--seeds', '1..3', '--jobs', '1')).toBe(4);
   expect(sandbox.stdout.replace(/\s+/g, ' ')).toContain(
-    'requests-delivered: A workload request reaches the node that it names.',
+    'requests-delivered was never exercised, but is required: A workload request reaches the node that it names.',
   );
   writeFileSync(
     join(sandbox.directory, 'my.ts'),

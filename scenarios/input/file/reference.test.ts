@@ -8,11 +8,14 @@ import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-keywords.ts';
 import type { JsonSchema, Plain } from '../../../sim/format/yaml/schema.ts';
 
 const page = (name: string): string =>
-  readFileSync(new URL(`../../../docs/reference/${name}.md`, import.meta.url), 'utf8');
-const GUIDE = page('scenario-format');
-const REFERENCE = page('scenario-reference') + page('configuration-reference');
+  readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8');
+const GUIDE = page('guides/scenarios') + page('guides/targeted-faults') + page('guides/objectives');
+const REFERENCE = page('reference/scenario-reference') + page('reference/configuration-reference');
 
-const EXAMPLES = [...GUIDE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
+/** The examples for the built-in cluster. */
+const EXAMPLES = [...GUIDE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)]
+  .map(([, text = '']) => text)
+  .filter((text) => !text.includes('system: ./'));
 
 describe('the manual of scenario files', () => {
   it('has examples', () => {

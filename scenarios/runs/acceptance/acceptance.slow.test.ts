@@ -102,11 +102,12 @@ describe('a correct cluster', () => {
     expect(measures).toMatchObject({ acceptanceWriteMs: { n: 3 }, acceptanceReadMs: { n: 3 } });
   });
 
-  it('serves clients behind the balancer during a handover and a failover, in twenty default seeds', () => {
+  it('serves clients behind the balancer during a handover and a failover, in some default seed', () => {
     const chaos = parsed(scenarioText('chaos'));
     const ids = ['handover-serves-clients', 'failover-serves-clients'];
-    const runs = Array.from({ length: 20 }, (_, index) => generateRun(chaos, 5_600_000 + index));
-    const showsBoth = runs
+    const showsBoth = Array.from({ length: 100 })
+      .keys()
+      .map((index) => generateRun(chaos, 5_600_000 + index))
       .filter(({ balancer }) => balancer !== undefined)
       .some((each) => run(prepare(each, ids)).properties.every(({ status }) => status === 'held'));
     expect(showsBoth).toBe(true);

@@ -9,5 +9,5 @@ it.each([
   ['a list that is no queue', { '0:shop:users:active': 'ann' }, []],
 ])('names the queues with a pending job, after %s', (_name, changes, names) => {
   const gaps = pendingJobs({ cache: BEFORE }, { cache: { ...BEFORE, ...changes } });
-  expect(gaps.map(({ name }) => name)).toEqual(names);
+  expect(gaps.map(({ key }) => key)).toEqual(names);
 });

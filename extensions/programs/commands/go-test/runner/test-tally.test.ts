@@ -65,7 +65,7 @@ function verdictOf(...kinds: readonly string[]) {
   const { outcome, undecided } = testVerdict([
     { kind: 'tested', importPath: 'app', tests: [test], realMs: 1 },
   ]);
-  const isExcused = undecided[0]?.example?.remedy === LACKS_SOMETHING.remedy;
+  const isExcused = undecided.some(({ remedy }) => remedy === LACKS_SOMETHING.remedy);
   return { causes: isExcused ? [LACKS_SOMETHING.cause] : [], violation: outcome === 'violated' || null };
 }
 
