@@ -83,6 +83,7 @@ const WITHOUT_PROGRAM = [
   'the upgrade of …, because the earlier release lacks its program',
   'the migration … has no file that the earlier release lacks',
   // Other forms of test.
+  'the … of fc.configureGlobal, because a gate ignores it',
   "the assertion '…', because its condition is a …",
   "the drawn key '…' is never read by spec",
   "the gate, because the test's time limit left time for …",
