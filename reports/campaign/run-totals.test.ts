@@ -55,7 +55,7 @@ describe('the totals of a campaign', () => {
     '  happened   4 join requests (3 granted), 2 failovers in ≤ 3 s',
     '  durations  4 outages: median 1 s, max 8 s (seed 2)',
     '  clients    12 of 19 requests served',
-    '             excused: 4 for lack of a majority, 3 as still pending at the end',
+    '             exempt: 4 for lack of a majority, 3 as still pending at the end',
   ])('give the summary the line %s', (line) => {
     expect(campaignSummary(summary, [], plainPaint)).toContain(line);
   });

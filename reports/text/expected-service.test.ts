@@ -22,21 +22,21 @@ it('the first figure counts all requests, and the others explain the unserved on
   expect(formatExpectedService(MIXED)).toEqual([
     '11 of 29 requests served',
     '2 failed: 2 × BUSY (seed 4)',
-    'excused: 8 for lack of a majority, 7 as still pending at the end, 1 at a full queue behind those',
+    'exempt: 8 for lack of a majority, 7 as still pending at the end, 1 at a full queue behind those',
   ]);
 });
 
 it.each([
-  [MIXED, '11 of 29 requests served, 16 excused, 2 failed (2 × BUSY)'],
+  [MIXED, '11 of 29 requests served, 16 exempt, 2 failed (2 × BUSY)'],
   [
     withCauses({ 'in changes of leader': 2 }),
-    '11 of 29 requests served, 16 excused, 2 failed (in changes of leader)',
+    '11 of 29 requests served, 16 exempt, 2 failed (in changes of leader)',
   ],
   [
     withCauses({ 'without a cluster': 1, 'in search of the leader': 1 }),
-    '11 of 29 requests served, 16 excused, 2 failed (1 without a cluster)',
+    '11 of 29 requests served, 16 exempt, 2 failed (1 without a cluster)',
   ],
-  [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 excused'],
+  [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 exempt'],
   [
     { ...MIXED, expected: { asked: 4, served: 4 }, inOutages: { asked: 2, served: 2 } },
     'all 6 requests served, 2 despite a temporary loss of the majority',

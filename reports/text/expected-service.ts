@@ -25,7 +25,7 @@ export function formatUnserved({ expected, inOutages: withoutMajority }: Expecte
   return [
     ...formatUnlessNone(failedIn(expected), failures === '' ? 'failed' : `failed: ${failures}`),
     ...formatUnlessNone(unsentIn(expected), 'never sent (workload.rate)'),
-    ...(excused.length === 0 ? [] : [`excused: ${excused.join(', ')}`]),
+    ...(excused.length === 0 ? [] : [`exempt: ${excused.join(', ')}`]),
   ];
 }
 
@@ -36,7 +36,7 @@ export function formatExpectedServiceBriefly(service: ExpectedService): string[]
   const excused = unservedIn(expected) - failed - unsentIn(expected) + unservedIn(withoutMajority);
   const phrases = [
     formatServed(service),
-    ...formatUnlessNone(excused, 'excused'),
+    ...formatUnlessNone(excused, 'exempt'),
     ...formatUnlessNone(unsentIn(expected), 'never sent'),
     ...formatUnlessNone(failed, `failed${formatMainCause(expected, failed)}`),
   ];

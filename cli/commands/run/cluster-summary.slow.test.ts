@@ -76,7 +76,7 @@ workload: { clients: 1, rate: 1/s, patience: 3s }
 duration: 30s
 faults: [{ at: 20s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }]`;
     expect(await summaryOf(keys, seeds)).toMatch(
-      /of \d+ requests served.* excused: \d+ for lack of a majority/,
+      /of \d+ requests served.* exempt: \d+ for lack of a majority/,
     );
   });
 });
