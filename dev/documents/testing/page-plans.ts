@@ -93,6 +93,7 @@ export const PLANS: Readonly<Record<string, PagePlan>> = {
     scenario: null,
     elsewhere: [CHECK_IN_PLACE, [/check -- /, 'extensions/check/check.long.test.ts']],
   },
+  'docs/your-code/check-findings.md': { scenario: null },
   'docs/your-code/check-data.md': { elsewhere: [CHECK_IN_PLACE] },
   'docs/your-code/consensus.md': {
     before: { 'four-operations': [`cp ${PACKAGE}/examples/raft-cluster.ts .`] },
