@@ -5,7 +5,7 @@ import type { ProcessTypes, PropertyFamily, RunSpec } from '../../sim/index.ts';
 export const NOT_CONFIGURED = defineExcuse({
   effect: 'undecided',
   cause: 'because your configuration rules it out',
-  remedy: 'To decide it, add to your configuration what the findings about it name.',
+  remedy: 'To decide it, add to your configuration what the warnings about it name.',
 });
 
 /**
