@@ -23,7 +23,10 @@ const sources = files.filter(
 );
 
 const declared = sources.flatMap(({ path, text }) =>
-  Array.from(text.matchAll(/^export const (\w+) = defineExcuse\(/gm), ([, name = '']) => ({ name, path })),
+  Array.from(
+    text.matchAll(/^\/\*\*((?:(?!\*\/)[^])*)\*\/\nexport const (\w+) = defineExcuse\(/gm),
+    ([, comment = '', name = '']) => ({ name, path, comment: comment.replace(/\s*\n \*?/g, ' ').trim() }),
+  ),
 );
 const testOf = (name: string): string | undefined =>
   tests.find(({ text }) => new RegExp(`^testExcuse\\(\\s*${name},`, 'm').test(text))?.path;
@@ -32,7 +35,7 @@ it.each(declared)('$name has a test in the gate with a real bug beside its cause
   expect(testOf(name), `call testExcuse(${name}, …) at the top level of a test file`).toBeDefined();
 });
 
-it('each excuse is an exported constant with a name of its own', () => {
+it('each excuse is an exported constant with a doc comment and a name of its own', () => {
   const calls = sources.flatMap(({ text }) => text.match(/\bdefineExcuse\(/g) ?? []);
   expect(new Set(declared.map(({ name }) => name)).size).toBe(calls.length);
 });
@@ -42,17 +45,39 @@ it("Lockstep's own monitors excuse nothing without a declared excuse", () => {
   expect(sources.filter(({ text }) => unnamed.test(text)).map(({ path }) => path)).toEqual([]);
 });
 
-it('the README of this folder lists each excuse; `-u` updates its table', async () => {
-  const rows: string[] = [];
-  for (const { name, path } of declared) {
-    const { effect, cause } = ((await import(`../../${path}`)) as Record<string, Excuse>)[name];
-    rows.push(`| ${effect} ${cause} | [${name}](../../${path}) |`);
+it('the reference lists each excuse with its doc comment; `-u` updates the page', async () => {
+  const rows = { exempt: [] as string[], undecided: [] as string[] };
+  for (const { name, path, comment } of declared) {
+    const excuse = ((await import(`../../${path}`)) as Record<string, Excuse>)[name];
+    const remedy = excuse.effect === 'undecided' ? ` ${excuse.remedy} |` : '';
+    rows[excuse.effect].push(`| ${excuse.cause} | ${comment} |${remedy}`);
   }
-  const table = ['| a check is | declaration |', '| - | - |', ...rows.sort()];
-  const page = join(import.meta.dirname, 'README.md');
-  const renewed = readFileSync(page, 'utf8').replace(
-    /(?<=^## The excuses\n\n)(?:\|.*\n)*/m,
-    () => `${table.join('\n')}\n`,
-  );
-  await expect(await formatted(page, renewed)).toMatchFileSnapshot(page);
+  const text = `<!-- Generated from the source; do not edit. To renew: npx vitest run dev/excuses --update -->
+
+# Exempt and undecided checks
+
+\`\`\`text
+  ✓ no-server-errors    18 checks; 323 exempt after a fault
+\`\`\`
+
+This page explains each cause for which a summary calls a check [exempt or undecided](../results.md#the-mark-of-a-property).
+
+## Exempt
+
+The property promises nothing in these situations, so the result can be \`PASSED\`. For the built-in cluster, [its guide](../cluster/exemptions.md#exemptions) says what is required instead.
+
+| exempt | why |
+| - | - |
+${rows.exempt.sort().join('\n')}
+
+## Undecided
+
+Lockstep cannot tell whether the property has held, so the result is \`INCOMPLETE\`.
+
+| undecided | why | what to do |
+| - | - | - |
+${rows.undecided.sort().join('\n')}
+`;
+  const page = join(ROOT, 'docs/reference/exemptions.md');
+  await expect(await formatted(page, text)).toMatchFileSnapshot(page);
 });

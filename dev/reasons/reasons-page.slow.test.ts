@@ -18,7 +18,7 @@ A summary begins with what counts against [its verdict](../results.md#verdicts),
 
 The table has these reasons for runs, campaigns and gates, with … for what varies. A reason with \`VIOLATED\` or \`INCOMPLETE\` comes with [the entry that accepts it](../guides/accepted-failures.md#accept-an-incomplete-result). A warning leaves a result \`PASSED\`.
 
-A result is also incomplete if a check of a property is [undecided](../results.md#the-mark-of-a-property), and vacuous if no request succeeds or a required property is never exercised. \`check\` has [further reasons](check-reasons.md).
+A result is also incomplete if a check of a property is [undecided](exemptions.md#undecided), and vacuous if no request succeeds or a required property is never exercised. \`check\` has [further reasons](check-reasons.md).
 `;
 
 const LABELS: Record<ReasonOutcome, string> = {

@@ -8,10 +8,10 @@ import { gapId } from '../../sim/checks/property/claim.ts';
 import { defineExcuse } from '../../sim/index.ts';
 import type { Claim, ExcusedChecks } from '../../sim/index.ts';
 
-/** The user has listed the cause or the id of a finding in the accept file. */
+/** The file `check.yaml` lists the cause or the id of the finding under `accept`. */
 export const ACCEPTED = defineExcuse({ effect: 'exempt', cause: 'as an accepted finding' });
 
-/** `check` promises nothing for the differences that `docs/your-code/check-findings.md` lists as minor. */
+/** `check` promises nothing for differences that usually do no harm, which `--verbose` lists. */
 export const MINOR = defineExcuse({ effect: 'exempt', cause: 'as a minor finding' });
 
 /** A route that may change data, and was not checked. */

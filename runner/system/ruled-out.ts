@@ -1,7 +1,7 @@
 import { defineExcuse } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily, RunSpec } from '../../sim/index.ts';
 
-/** The run has a part, such as a cluster or a leader endpoint, that the user's real system lacks. */
+/** The run has a part, such as a cluster or a leader endpoint, that the configuration of the real system lacks. */
 export const NOT_CONFIGURED = defineExcuse({
   effect: 'undecided',
   cause: 'because your configuration rules it out',

@@ -43,7 +43,7 @@ export const AFTER_CLOCK_JUMP = defineExcuse({
   remedy: 'To decide it, give the system a fixed `recovery`, or the scenario `maxClockJump: 0s`.',
 });
 
-/** See {@link Reporter.exempt}. It counts once for each run. */
+/** A monitor has declared that the run's settings cannot keep the promise. It counts once for each run. */
 export const RULED_OUT = defineExcuse({ effect: 'exempt', cause: 'with settings that rule the promise out' });
 
 /**

@@ -5,15 +5,20 @@ import { clockLossOf, runs } from './reachability.ts';
 import type { Stall } from './reachability.ts';
 import type { Expected, StatusRow, StatusRows } from './status-rows.ts';
 
-/** Exemption a of converges-in-3s. */
+// Exemption a of converges-in-3s.
+/** A proof of life can pass between two cuts, so the time counts from the newer one. */
 export const NEWER_CUT = defineExcuse({ effect: 'exempt', cause: 'after one cut had replaced another' });
-/** Exemption b. */
+// Exemption b.
+/** A controller's timeout follows the real delays of a link, so it notices a crash behind a slow one later. */
 export const SLOW_LINK = defineExcuse({ effect: 'exempt', cause: 'behind a link that stayed slow' });
-/** Exemption c. */
+// Exemption c.
+/** Heartbeats have had to wait behind earlier messages on their link. */
 export const HELD_UP = defineExcuse({ effect: 'exempt', cause: 'behind messages that held up a link' });
-/** Exemption d. */
+// Exemption d.
+/** A controller cannot count the time that its clock has lost, as when its machine was suspended. */
 export const SUSPENDED = defineExcuse({ effect: 'exempt', cause: 'after a clock had fallen behind' });
-/** Exemption e. */
+// Exemption e.
+/** A controller that waits for its disk answers no request, so nobody sees its stale list. */
 export const BUSY = defineExcuse({ effect: 'exempt', cause: 'on a controller that could not respond' });
 
 /** An exemption, and the true time from which it lets the limit count. */

@@ -3,7 +3,8 @@ import type { Micros, OpenExemption } from '../../../sim/index.ts';
 import { rowOf } from './list-rows.ts';
 import type { Observation, Responses, Verdict } from './observation.ts';
 
-/** Exemption c of join-rejects-initialised. */
+// Exemption c of join-rejects-initialised.
+/** The leader has added a node that has meanwhile joined another cluster. It must remove that node again. */
 export const RESERVATION_ENDED = defineExcuse({
   effect: 'exempt',
   cause: 'after a lost or expired reservation',

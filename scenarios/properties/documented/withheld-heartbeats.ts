@@ -3,9 +3,11 @@ import type { Excuse, Micros } from '../../../sim/index.ts';
 import type { Observation } from './observation.ts';
 import type { Expected, StatusRow } from './status-rows.ts';
 
-/** Exemption f of converges-in-3s. */
+// Exemption f of converges-in-3s.
+/** No heartbeat of a running member has arrived within the timeout, so it cannot be told from one that is down. */
 export const NO_PROOF = defineExcuse({ effect: 'exempt', cause: 'while heartbeats were lost or too late' });
-/** Exemption g. */
+// Exemption g.
+/** The leader's view has not reached a follower in time, so the follower may show its own connection. */
 export const NO_RELAY = defineExcuse({
   effect: 'exempt',
   cause: 'in a partial partition behind a slow or lossy link',

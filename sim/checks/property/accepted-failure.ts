@@ -30,7 +30,7 @@ export interface AcceptedResult extends AcceptedFailure {
   readonly narrower?: readonly string[];
 }
 
-/** It counts once for each run and kind of failure. */
+/** An entry of the option `accept` names the failure. It counts once for each run and kind of failure. */
 export const ACCEPTED_FAILURE = defineExcuse({ effect: 'exempt', cause: 'as an accepted failure' });
 
 /** Matches a signature, and captures its property and its description. */

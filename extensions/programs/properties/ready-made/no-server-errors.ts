@@ -25,10 +25,8 @@ import { defineExcuse } from '../../../../sim/index.ts';
 export const NO_SERVER_ERRORS = 'no-server-errors';
 const ID = NO_SERVER_ERRORS;
 
-/**
- * A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. If no
- * connection has failed meanwhile, `coincidentErrors` has the run repeated without faults.
- */
+// If no connection has failed meanwhile, `coincidentErrors` has the run repeated without faults.
+/** A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. */
 export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fault' });
 
 /** The property promises nothing after the first fault, but no fault is seen to cause this error. */

@@ -6,7 +6,7 @@ import type { Operation } from '../ready-made/operations.ts';
 import { isServed } from '../responses.ts';
 import { ClockJumps } from './clock-jumps.ts';
 
-/** A value that could first be read after a jump of the clocks is missing, and the probe has not shown that it was lost. */
+/** A value that could first be read after a jump of the clocks is missing, and writing it again has not shown that it was lost. */
 export const MAY_HAVE_EXPIRED = defineExcuse({
   effect: 'undecided',
   cause: 'after the clocks were moved ahead, by which data may have expired',
