@@ -86,6 +86,7 @@ const WITHOUT_PROGRAM = [
   'the … of fc.configureGlobal, because a gate ignores it',
   "the assertion '…', because its condition is a …",
   "the drawn key '…' is never read by spec",
+  'the final checks of …, because a script has no quiet period',
   "the gate, because the test's time limit left time for …",
   'the properties, because none of them was ever exercised',
   'world.sleep(…) sleeps for …',

@@ -1,5 +1,13 @@
 import { findingsObserver } from '../../../sim/runs/results/observers.ts';
-import type { Claim, Finding, NodeIndex, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
+import type {
+  Claim,
+  Finding,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  RunObserver,
+  WorldView,
+} from '../../../sim/index.ts';
 import type { UnsimulatedNote } from '../go/linux/linux-process.ts';
 import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
@@ -7,7 +15,7 @@ import type { AddonNote } from '../runtime/addons/load-addon.ts';
 import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { isTolerated } from '../runtime/tolerated-errors.ts';
-import { gap } from '../../../sim/checks/property/claim.ts';
+import { gap, missed } from '../../../sim/checks/property/claim.ts';
 
 type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
 
@@ -46,7 +54,7 @@ export function refusalToReport(
 }
 
 /** Returns what a note says that a program has lacked, unless the program tolerates that. */
-export function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unknown): Finding | null {
+function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unknown): Finding | null {
   const note = observed as RefusalNote | null | undefined;
   if (note === null || note === undefined || !KINDS.has(note.kind)) return null;
   const name = view.name(node);
@@ -64,6 +72,34 @@ export function refusalGaps(findings: readonly Finding[]): readonly Claim[] {
     .map(({ subjects: [node], text }) =>
       gap(`what ${node} does on a real machine`, `because ${text}`, remedy),
     );
+}
+
+/** The hint for an error that follows a {@link FirstLack}. */
+export const TOLERATE_THE_LACK =
+  "If the program behaves in the same way without that, name it in the program's option tolerate. Lockstep then judges its errors.";
+
+/**
+ * Records the first thing that any program of a run has lacked. State can carry its effect to any later time, and messages or
+ * a shared disk to any node, so no later error can be blamed on a program.
+ */
+export class FirstLack implements Monitor<ProcessTypes> {
+  /** Such as `app did not find the command git`. */
+  text: string | undefined;
+  private readonly view: WorldView<ProcessTypes>;
+
+  constructor(view: WorldView<ProcessTypes>) {
+    this.view = view;
+  }
+
+  onNote(node: NodeIndex, note: unknown): void {
+    this.text ??= refusalIn(this.view, node, note)?.text;
+  }
+
+  /** Returns the gap that takes the place of a failure, if a lack has preceded it. */
+  gapFor(subject: string): Claim | undefined {
+    if (this.text === undefined) return undefined;
+    return missed(subject, `which followed something that is not simulated: ${this.text}`, TOLERATE_THE_LACK);
+  }
 }
 
 /** What has happened, as a phrase that follows the node's name, and a hint. */

@@ -112,21 +112,17 @@ testExcuse(NEVER_READY, {
   withBug: () => withResponses(503, 500).end(),
 });
 
-/** A request gets a 500 from db, and a node lacks the command git either during it or before it. */
-function withoutGit(node: number, isDuringRequest: boolean): MockWorld {
-  const world = new MockWorld(noServerErrors());
-  const lack = () => world.note(node, { kind: 'command-missing', command: 'git', isProbe: true });
-  if (!isDuringRequest) lack();
-  const respond = world.request(ANN, { url: '/version' });
-  if (isDuringRequest) lack();
-  world.emit('onSend', DB, ANN);
-  return respond({ status: 500 }).end();
-}
+const NO_GIT = { kind: 'command-missing', command: 'git', isProbe: true };
 
-testExcuse(NOT_SIMULATED, { alone: () => withoutGit(DB, true), withBug: () => withoutGit(DB, false) });
+testExcuse(NOT_SIMULATED, {
+  alone: () => withResponses().note(DB, NO_GIT).at(60).exchange(ANN, { url: '/' }, { status: 500 }).end(),
+  withBug: () => withResponses(500).note(DB, NO_GIT).end(),
+});
 
-it('a missing command does not excuse a response to which no message has led from it', () => {
-  expect(withoutGit(BOB, true).violation?.id).toBe('no-server-errors');
+it('a missing command leaves the 503 of a server that is starting exempt', () => {
+  const world = withResponses().note(DB, NO_GIT);
+  for (const status of [503, 200]) world.exchange(ANN, { url: '/' }, { status });
+  expect(world.end().causes).toEqual([NOT_READY.cause]);
 });
 
 /** The final reads of ann and bob get these results, while db fails to read that key. */

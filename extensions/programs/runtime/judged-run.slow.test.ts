@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import type { Reporter } from '../../../sim/index.ts';
 import { answersInTheEnd } from '../properties/ready-made/answers-in-the-end.ts';
+import type { ScriptWorld } from '../script/script-world.ts';
 import { simulate } from '../script/simulate.ts';
 import { programWith } from '../testing/observed-run.ts';
 import { httpClient } from './program.ts';
@@ -52,6 +53,49 @@ it('a script is incomplete if it misses an obligation of a monitor', async () =>
   );
 });
 
+it.each(['1', "{ throw new Error('down'); }"])(
+  'a script does not test answersInTheEnd, if its last call gives %s',
+  async (result) => {
+    const app = programWith(`export const work = (isLast) => isLast ? (() => ${result})() : 1;`);
+    const script = async (world: ScriptWorld): Promise<void> => {
+      await world.start('app', app);
+      await world.call('app', 'work');
+      await world.call('app', 'work', true).catch(() => {});
+    };
+    expect(await simulate(1, script, { properties: [answersInTheEnd()] })).toMatchObject({
+      undecided: ['the final checks of answers-in-the-end, because a script has no quiet period'],
+      warnings: [],
+    });
+  },
+);
+
+const GIT = "spawnSync('git', ['describe'])";
+const NO_GIT = 'did not find the command git';
+
+describe.each([
+  ['a request', { url: 'http://app/' }, 'ann', 'no-server-errors'],
+  ['a call', { call: 'work' }, 'app', 'observed the faulty code in work()'],
+])('%s that fails long after a command was missing', (_name, request, node, property) => {
+  const runWith = (options: object) => {
+    const code = `import { spawnSync } from 'node:child_process'; import http from 'node:http';
+      const { stdout } = ${GIT};
+      export const work = () => stdout.toString();
+      http.createServer((_, response) => response.writeHead(stdout ? 200 : 500).end()).listen(80);`;
+    const nodes = { app: programWith(code, options), ann: httpClient() };
+    return runSystem(defineSystem({ nodes, requests: { [node]: [request] }, faults: [] }), 1);
+  };
+
+  it('is undecided', async () => {
+    const { violation, undecided } = await runWith({});
+    expect(violation).toBeNull();
+    expect(undecided).toContainEqual(expect.stringContaining(`not simulated: app ${NO_GIT}`));
+  });
+
+  it('is a failure once the program tolerates that', async () => {
+    expect((await runWith({ tolerate: [NO_GIT] })).violation?.property).toBe(property);
+  });
+});
+
 it.each([
   [
     'faulty code',
@@ -62,6 +106,8 @@ it.each([
   ['tolerated code', 'undefined.name', { tolerate: ['Cannot read'] }, /^true$/],
   ['an error that is thrown on purpose', "throw new Error('no stock')", {}, /^true$/],
   ['a missing command', "spawnSync('git', ['describe']).stdout.toString()", {}, /^false$/],
+  ['faulty code after a missing command', `${GIT}; undefined.name`, {}, /^false$/],
+  ['faulty code after a tolerated lack', `${GIT}; undefined.name`, { tolerate: [NO_GIT] }, /has failed/],
 ])('a script judges a status 500 from %s', async (_name, code, options, outcome) => {
   const app = programWith(
     `import { spawnSync } from 'node:child_process'; import http from 'node:http';

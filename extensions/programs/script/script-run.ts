@@ -5,7 +5,7 @@ import type {
   Micros,
   NodeIndex,
   ProcessTypes,
-  PropertyFamily,
+  PropertyWithWorkload,
   RunResult,
   TraceSink,
   World,
@@ -13,6 +13,7 @@ import type {
   RunObserver,
   WorldView,
 } from '../../../sim/index.ts';
+import { gap } from '../../../sim/checks/property/claim.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { FaultyCode } from '../properties/audit/faulty-code.ts';
 import { loadCode } from '../runtime/load-programs.ts';
@@ -34,7 +35,7 @@ export interface ScriptRunOptions {
   readonly seed: number | string;
   /** The maximum virtual duration of the run. */
   readonly limit: Micros;
-  readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  readonly properties: readonly PropertyWithWorkload[];
   readonly diskModel: DiskModel;
   readonly trace: TraceSink;
 }
@@ -55,8 +56,10 @@ export class ScriptRun implements UnsettledRun {
   readonly world: World<ProcessTypes>;
   readonly system: DefinedSystem;
   readonly audit: RunObserver<ProcessTypes> | undefined;
+  /** The ids of the properties that the script must exercise. */
+  readonly required: readonly string[];
   /** What the script has done that it has probably not meant. */
-  readonly warnings: Claim[] = [];
+  readonly warnings: Claim[];
   readonly logs = new LogCollector();
   /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
@@ -81,9 +84,19 @@ export class ScriptRun implements UnsettledRun {
       { file: '/test.js', args: [], env: {}, files: {}, restart: false },
       () => ({}),
     );
+    // A script may end at any time, even during a fault, so the checks that follow a recovery are never made.
+    const late = properties.filter(({ recovery = 0 }) => recovery > 0);
+    const others = properties.filter((each) => !late.includes(each));
+    const remedy =
+      'Assert the recovery in the script, as with world.until, or check the property in a system.';
+    this.warnings = late.map(({ name }) =>
+      gap(`the final checks of ${name}`, 'because a script has no quiet period', remedy),
+    );
+    this.required = others.flatMap((family) => family.properties.map(({ id }) => id));
+    const checked = properties.map((each) => (late.includes(each) ? { ...each, recovery: 0 } : each));
     this.system = defineSystem({
       nodes: { [SCRIPT]: { process: { ...process, ...BEHIND_PROXY }, group: 'service' } },
-      properties: [scriptMachineIsUp, databaseInvariants, ...properties],
+      properties: [scriptMachineIsUp, databaseInvariants, ...checked],
       faults: [],
       diskModel,
       defaultProperties: false,
@@ -176,9 +189,8 @@ export class ScriptRun implements UnsettledRun {
    * status itself, but does not see the error behind it.
    */
   watchRequest(request: { readonly url: string; readonly method?: string }): (status: number) => void {
-    const { now: requestedAt, events: requestEvent } = this.world.view;
-    return (status) =>
-      this.faultyCode?.check({ node: SCRIPT_INDEX, request, requestedAt, requestEvent }, status);
+    const sent = { request, requestedAt: this.world.view.now };
+    return (status) => this.faultyCode?.check(sent, status);
   }
 
   /** Returns whether a node's program has finished evaluating its module, or has exited. */

@@ -96,8 +96,7 @@ async function runScript(
   if (failure === null && result.violation === null) {
     const own = { watches: [], findings: () => ({ claims: run.claims }) };
     const found = allObservers([own, ...(run.audit ? [run.audit] : [])]).findings(result);
-    const required = properties.flatMap((family) => family.properties.map(({ id }) => id));
-    return reported(judged({ ...found, result }, required), options, calledAt);
+    return reported(judged({ ...found, result }, run.required), options, calledAt);
   }
   throw buildFailureError(failure ?? 'unfinished', {
     seed,

@@ -1,5 +1,5 @@
 import type { Claim, Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
-import { failure, missed } from '../../../../sim/checks/property/claim.ts';
+import { failure } from '../../../../sim/checks/property/claim.ts';
 import { normalizeMessage } from '../../../../sim/checks/property/signature.ts';
 import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
 import { readableLine } from '../../runtime/labels/log-lines.ts';
@@ -7,23 +7,20 @@ import type { LogNote } from '../../runtime/labels/log-lines.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isEngineError, isTolerated, parseLoggedError } from '../../runtime/tolerated-errors.ts';
-import { Lacks } from '../lacks.ts';
+import { FirstLack } from '../caught-refusals.ts';
 import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
 import { kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 
 const INTERNAL_SERVER_ERROR = 500;
 
-/** The part of an operation that says when and by whom its request was sent. */
-export type SentRequest = Pick<Operation, 'node' | 'request' | 'requestedAt' | 'requestEvent'>;
-
 /**
  * A fault excuses the server errors around it, whatever their cause. But if the project's own code has logged an error of
  * the language during such a request, that code is faulty, whether or not a fault has led there. It is only
- * a gap if something that the simulation lacks can have caused it.
+ * a gap after a program has lacked something in the simulation.
  */
 export class FaultyCode implements Monitor<ProcessTypes> {
-  readonly parts: readonly [Lacks];
+  readonly parts: readonly [FirstLack];
   /** One claim for each such response. */
   readonly claims: Claim[] = [];
   private readonly view: WorldView<ProcessTypes>;
@@ -31,18 +28,17 @@ export class FaultyCode implements Monitor<ProcessTypes> {
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
-    this.parts = [new Lacks(view)];
+    this.parts = [new FirstLack(view)];
   }
 
   /** Checks a response that has just arrived. */
-  check(sent: SentRequest, status: number | undefined): void {
+  check(sent: Pick<Operation, 'request' | 'requestedAt'>, status: number | undefined): void {
     const { last } = this;
     if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < sent.requestedAt) return;
     const subject = `the server errors of ${kindOf(sent.request)} from ${last.place} (${normalizeMessage(last.message)})`;
     const remedy = "Fix it, or name the error in the program's option tolerate.";
-    if (this.parts[0].behind(sent) === undefined)
-      this.claims.push(failure(subject, 'because faulty code has logged this', remedy));
-    else this.claims.push(missed(subject, 'which followed something that is not simulated', remedy));
+    const [lack] = this.parts;
+    this.claims.push(lack.gapFor(subject) ?? failure(subject, 'because faulty code has logged this', remedy));
   }
 
   onNote(node: NodeIndex, observed: unknown): void {

@@ -7,7 +7,7 @@ import type {
   Reporter,
   WorldView,
 } from '../../../../sim/index.ts';
-import { Lacks } from '../lacks.ts';
+import { FirstLack, TOLERATE_THE_LACK } from '../caught-refusals.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import {
   causeAt,
@@ -51,7 +51,7 @@ export const NEVER_READY = defineExcuse({
 export const NOT_SIMULATED = defineExcuse({
   effect: 'undecided',
   cause: 'for a server error after something that is not simulated',
-  remedy: "Let the program do without it. If it is not the cause, name it in the program's option tolerate.",
+  remedy: TOLERATE_THE_LACK,
 });
 
 /**
@@ -91,7 +91,7 @@ export function serverErrorMonitor(
   const faults = new FaultAftermath(view);
   let isReady = false;
   let firstRefusal: Operation | undefined;
-  const lacks = new Lacks(view);
+  const lack = new FirstLack(view);
   /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
   const servedAt = new Map<string, Micros>();
   const unrecovered = new Map<string, Operation[]>();
@@ -111,7 +111,7 @@ export function serverErrorMonitor(
     }
   };
   return {
-    parts: [faults, lacks],
+    parts: [faults, lack],
     onEnd() {
       if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
       for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
@@ -120,20 +120,17 @@ export function serverErrorMonitor(
       const status = serverStatusOf(operation);
       if (status === undefined) return;
       isReady ||= status < 500;
-      const lack = lacks.behind(operation);
-      if (status >= 500 && lack !== undefined && !faults.hasBegun) {
-        onUnexplained(operation);
-        return report.excuse?.(ID, NOT_SIMULATED, `${lack} during ${kindOf(operation.request)}`);
-      }
       if (faults.hasBegun) return checkAfterFault(operation, status);
       if (status === 503 && !isReady) {
         firstRefusal ??= operation;
         report.nothingToCheck?.(ID);
         return report.excuse?.(ID, NOT_READY);
       }
-      report.exercise(ID);
-      if (status < 500) return;
+      if (status < 500) return report.exercise(ID);
       onUnexplained(operation);
+      if (lack.text !== undefined)
+        return report.excuse?.(ID, NOT_SIMULATED, `${lack.text} before ${kindOf(operation.request)} failed`);
+      report.exercise(ID);
       report.violate(ID, {
         node: operation.node,
         message: 'A request gets a server error without any fault.',
