@@ -15,6 +15,7 @@ export type { RunDocument } from './json/run-document.ts';
 export { runDocument } from './json/run-document.ts';
 export type { CampaignProgress, CampaignSummary } from './campaign/campaign-summary.ts';
 export type { CampaignFailure } from './campaign/failure-list.ts';
+export { FailureList } from './campaign/failure-list.ts';
 export type { CampaignSettings, CampaignState } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
 export { adjustedNotes } from './text/adjusted-settings.ts';

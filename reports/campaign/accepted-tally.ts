@@ -1,5 +1,6 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { AcceptedFailure, PropertyResult, RunResult } from '../../sim/index.ts';
+import { mergeBy } from '../../sim/primitives/values/group-by.ts';
 import type { Seed } from '../seed.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
@@ -41,15 +42,11 @@ export function addAccepted(
   next: AcceptedSummary | null,
 ): AcceptedSummary | null {
   if (before === null || next === null) return before ?? next;
-  const failures = new Map(before.failures.map((kind) => [kind.failure, kind]));
-  for (const kind of next.failures) {
-    const known = failures.get(kind.failure);
-    failures.set(kind.failure, { ...kind, ...known, runs: kind.runs + (known?.runs ?? 0) });
-  }
+  const add = (a: AcceptedKind, b: AcceptedKind): AcceptedKind => ({ ...b, ...a, runs: a.runs + b.runs });
   return {
     runs: before.runs + next.runs,
     endedRuns: before.endedRuns + next.endedRuns,
-    failures: [...failures.values()],
+    failures: mergeBy([...before.failures, ...next.failures], ({ failure }) => failure, add),
   };
 }
 

@@ -1,4 +1,6 @@
 import type { Claim, Outage, RunCounts } from '../../sim/index.ts';
+import { outcomeOf } from '../../sim/format/text/outcome.ts';
+import { mergeBy, mergeOptional } from '../../sim/primitives/values/group-by.ts';
 import type { Recovery } from '../../sim/runs/results/outage.ts';
 import type { Seed } from '../seed.ts';
 
@@ -65,39 +67,31 @@ export function attentionOf(
  * of kinds and keys.
  */
 export function mergeAttention(before: AttentionSummary, next: AttentionSummary): AttentionSummary {
-  const [unserved] = mergeByKey([before.unserved, next.unserved], () => '', sumOf);
-  const [outages] = mergeByKey([before.outages, next.outages], () => '', mergeOutages);
-  const [recovery] = mergeByKey(
-    [before.recovery, next.recovery],
-    () => '',
-    (a, b) => (b.length > a.length ? b : a),
-  );
+  const unserved = mergeOptional(before.unserved, next.unserved, sumOf);
+  const outages = mergeOptional(before.outages, next.outages, mergeOutages);
+  const recovery = mergeOptional(before.recovery, next.recovery, (a, b) => (b.length > a.length ? b : a));
   return {
     ...(unserved && { unserved }),
     ...(outages && { outages }),
     ...(recovery && { recovery }),
-    refused: mergeByKey([...before.refused, ...next.refused], refusalKey, sumOf).sort(
+    refused: mergeBy([...before.refused, ...next.refused], refusalKey, sumOf).sort(
       (a, b) => b.times - a.times || compareKeys(refusalKey(a), refusalKey(b)),
     ),
-    nonMembers: mergeByKey([...before.nonMembers, ...next.nonMembers], ({ status }) => status, sumOf).sort(
+    nonMembers: mergeBy([...before.nonMembers, ...next.nonMembers], ({ status }) => status, sumOf).sort(
       (a, b) => b.nodes - a.nodes || compareKeys(a.status, b.status),
     ),
   };
 }
 
-/** Combines the items that have the same key into one, and drops `undefined` items. */
-function mergeByKey<T>(
-  all: readonly (T | undefined)[],
-  keyOf: (each: T) => string,
-  combine: (a: T, b: T) => T,
-): T[] {
-  const byKey = new Map<string, T>();
-  for (const each of all) {
-    if (each === undefined) continue;
-    const known = byKey.get(keyOf(each));
-    byKey.set(keyOf(each), known === undefined ? each : combine(known, each));
-  }
-  return [...byKey.values()];
+type ClusterWarning = RunOccurrences & { readonly text: string; readonly times: number };
+
+/** Describes the nodes outside the cluster, and the refused requests. */
+export function clusterWarnings({ refused, nonMembers }: AttentionSummary): readonly ClusterWarning[] {
+  const texts = { removed: 'was removed, but runs', 'never-joined': 'runs, but has never joined' };
+  return [
+    ...nonMembers.map((each) => ({ ...each, times: each.nodes, text: `a node ${texts[each.status]}` })),
+    ...refused.map((each) => ({ ...each, text: `${each.verb} ${outcomeOf(each.code)}: ${each.code}` })),
+  ];
 }
 
 /** Returns `before` with the numeric fields of `next` added to its own. */

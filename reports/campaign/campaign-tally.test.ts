@@ -88,8 +88,8 @@ describe('the tally of a campaign', () => {
       },
     ]);
     expect(tally.failures).toBe(1);
-    expect(tally.failuresOf(sampleViolation.property)).toBe(1);
-    expect(tally.failuresOf('other')).toBe(0);
+    expect(tally.failed.of(sampleViolation.property)).toBe(1);
+    expect(tally.failed.of('other')).toBe(0);
   });
 
   it('computes measures from the observations of all runs, not from per-run summaries', () => {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { formatPrecondition } from '../verdict/precondition.ts';
 import { isShare, shareOf } from '../../sim/index.ts';
-import type { Claim, Measure, PropertyInfo, Violation } from '../../sim/index.ts';
+import type { Claim, Measure, PropertyInfo } from '../../sim/index.ts';
 import { checklistOf } from '../checklist/checklist.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
@@ -74,6 +74,7 @@ export interface CampaignState extends Figures {
  * each entry of the table in `campaign-figures.ts`.
  */
 export class CampaignTally {
+  readonly failed = new FailureList();
   private readonly frame: CampaignSettings;
   /**
    * A running hash over the hashes of the runs so far, in seed order. Its current value is all that a resumed
@@ -83,7 +84,6 @@ export class CampaignTally {
   private readonly byProperty: PropertyTallies;
   private readonly observations = new Map<string, PooledMeasure>();
   private readonly shares = new Map<string, { readonly right: number; readonly n: number }>();
-  private failed = new FailureList();
   private readonly evidence = new EvidenceTally();
   private figures = NO_FIGURES;
 
@@ -95,13 +95,8 @@ export class CampaignTally {
   /** Restores a tally from the saved state of the same campaign. */
   static from(frame: CampaignSettings, state: CampaignState): CampaignTally {
     const tally = new CampaignTally(frame);
+    tally.append(state, [], (failure) => failure);
     tally.hash = state.hash;
-    tally.figures = addFigures(NO_FIGURES, state);
-    tally.byProperty.append(state.properties);
-    for (const [name, pooled] of state.measures) tally.observations.set(name, PooledMeasure.from(pooled));
-    for (const [name, share] of state.shares) tally.shares.set(name, share);
-    tally.failed = FailureList.from(state.failures);
-    tally.evidence.append(state.evidence);
     return tally;
   }
 
@@ -128,7 +123,6 @@ export class CampaignTally {
   state(): CampaignState {
     return {
       ...this.figures,
-      done: this.runs,
       hash: this.hash,
       properties: this.byProperty.state,
       measures: [...this.observations].map(([name, pooled]) => [name, pooled.state()]),
@@ -161,19 +155,6 @@ export class CampaignTally {
       failuresBy: this.failed.counts(),
       statesSeen: statesSeenIn(this.byProperty.results(this.frame)),
     };
-  }
-
-  /** How often a property has failed so far. */
-  failuresOf(property: string): number {
-    return this.failed.of(property);
-  }
-
-  /**
-   * If this violation is unlike all earlier failures, returns how many distinct kinds of failure its property
-   * has had so far. Otherwise returns null. Call it before `add` counts the run.
-   */
-  newKindOf(violation: Violation): number | null {
-    return this.failed.isNew(violation) ? this.failed.kindsOf(violation.property) : null;
   }
 
   /** Counts the next run. */

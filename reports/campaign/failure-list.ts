@@ -46,16 +46,6 @@ export class FailureList {
   private readonly byProperty = new Map<string, number>();
   private readonly bySignature = new Map<string, FailureKind>();
 
-  /** Restores a list from its saved state. */
-  static from({ count, kept, byProperty, kinds }: FailureListState): FailureList {
-    const list = new FailureList();
-    list.total = count;
-    list.kept.push(...kept);
-    for (const [property, times] of byProperty) list.byProperty.set(property, times);
-    for (const kind of kinds) list.bySignature.set(kind.signature, kind);
-    return list;
-  }
-
   /** The total number of failures, including those that were not stored. */
   get count(): number {
     return this.total;
@@ -131,7 +121,7 @@ export class FailureList {
     }
   }
 
-  /** Returns the state from which {@link FailureList.from} restores the list. */
+  /** Returns the state that {@link FailureList.append} takes. */
   state(): FailureListState {
     return { count: this.total, kept: this.all(), byProperty: [...this.byProperty], kinds: this.kinds() };
   }

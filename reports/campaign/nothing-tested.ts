@@ -35,12 +35,11 @@ export function nothingTested({ attempts, programs }: Evidence): readonly string
     (program) => neverRuns(program) && program.neverStarted !== undefined,
   );
   const alwaysFailed = attempts.filter(({ succeeded }) => succeeded === 0);
+  const [first] = alwaysFailed;
   // A program that keeps exiting makes the runs vacuous only if nothing else was attempted, or if it never
   // started.
-  if (alwaysFailed.length === 0)
+  if (first === undefined)
     return attempts.length === 0 || hasNeverStarted ? ended : describeUnauthorized(attempts);
-  const [first] = alwaysFailed;
-  if (first === undefined) return [];
   const luck = mayBeChance({ attempts, programs })
     ? ['few attempts, so this may be chance: try more seeds']
     : [];

@@ -32,7 +32,8 @@ describe('a pooled measure', () => {
         const written = JSON.stringify(pooled(...first).state());
         // Without observations there is no minimum and no maximum.
         if (first.length === 0) return;
-        const resumed = PooledMeasure.from(JSON.parse(written) as PooledState);
+        const resumed = new PooledMeasure();
+        resumed.append(JSON.parse(written) as PooledState);
         resumed.add(second);
         expect(resumed.summary()).toEqual(pooled(...first, ...second).summary());
       }),

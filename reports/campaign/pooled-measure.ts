@@ -51,14 +51,6 @@ export class PooledMeasure {
   private grid = 0;
   private counts = new Map<number, number>();
 
-  /** Restores a measure from its saved state. */
-  static from({ n, sumParts, min, max, seedOfMax, grid, counts }: PooledState): PooledMeasure {
-    const pooled = new PooledMeasure();
-    Object.assign(pooled, { n, min, max, seedOfMax, grid, counts: new Map(counts) });
-    for (const part of sumParts) pooled.sum.add(part);
-    return pooled;
-  }
-
   /** Adds the observations of a run. */
   add(values: readonly number[], seed?: Seed): void {
     for (const value of values) {
@@ -104,7 +96,7 @@ export class PooledMeasure {
     return histogramOf([...this.counts], limit, withExempt && [...withExempt.counts]);
   }
 
-  /** Returns the state from which {@link PooledMeasure.from} restores the measure. */
+  /** Returns the state that {@link PooledMeasure.append} takes. */
   state(): PooledState {
     const { n, sum, min, max, seedOfMax, grid } = this;
     return {

@@ -1,5 +1,6 @@
 import { isObjective, sumOfExcused } from '../../sim/index.ts';
 import type { ExcusedChecks, PropertyInfo, PropertyResult } from '../../sim/index.ts';
+import { mergeOptional } from '../../sim/primitives/values/group-by.ts';
 import type { Seed } from '../seed.ts';
 import type { CampaignProperty } from './campaign-coverage.ts';
 
@@ -47,18 +48,8 @@ export class PropertyTallies {
 
   /** Counts the next run. A generated input has no seed. */
   add(results: readonly PropertyResult[], seed?: Seed): void {
-    for (const {
-      id,
-      exercised,
-      status,
-      isWaived,
-      undecided,
-      remedy,
-      excused,
-      exemption,
-      couldNotFail,
-      derivedBound,
-    } of results)
+    for (const { id, exercised, status, undecided, remedy, excused, derivedBound, ...others } of results) {
+      const { isWaived, exemption, couldNotFail } = others;
       this.merge(id, {
         exercised,
         runs: exercised > 0 ? 1 : 0,
@@ -80,6 +71,7 @@ export class PropertyTallies {
         ...(excused && seed !== undefined && { firstExempt: seedsOfExemptions(excused, seed) }),
         ...(exemption !== undefined && { exemption }),
       });
+    }
   }
 
   /** Merges the state of the next runs. */
@@ -119,28 +111,21 @@ export class PropertyTallies {
   private merge(id: string, more: PropertyTally): void {
     const before = this.byId.get(id) ?? NOT_EXERCISED;
     const undecidedRuns = (before.undecidedRuns ?? 0) + (more.undecidedRuns ?? 0);
-    const firstUndecided = before.firstUndecided ?? more.firstUndecided;
-    const excused = more.excused
-      ? sumOfExcused([...(before.excused ?? []), ...more.excused])
-      : before.excused;
-    const firstExempt = more.firstExempt
-      ? { ...more.firstExempt, ...before.firstExempt }
-      : before.firstExempt;
-    const exemption = before.exemption ?? more.exemption;
-    const derivedBound = higherBound(before.derivedBound, more.derivedBound);
-    const couldNotFail = before.couldNotFail ?? more.couldNotFail;
+    const derivedBound = mergeOptional(before.derivedBound, more.derivedBound, (a, b) => ({
+      ...(b.bound > a.bound ? b : a),
+      runs: a.runs + b.runs,
+    }));
     this.byId.set(id, {
+      // Of all other fields, the first value remains.
+      ...more,
+      ...before,
       exercised: before.exercised + more.exercised,
       runs: before.runs + more.runs,
       violated: before.violated || more.violated,
-      ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
-      ...(couldNotFail !== undefined && { couldNotFail }),
       ...(undecidedRuns > 0 && { undecidedRuns }),
-      ...(firstUndecided && { firstUndecided }),
-      ...(excused && { excused }),
-      ...(firstExempt && { firstExempt }),
+      ...(more.excused && { excused: sumOfExcused([...(before.excused ?? []), ...more.excused]) }),
+      ...(more.firstExempt && { firstExempt: { ...more.firstExempt, ...before.firstExempt } }),
       ...(derivedBound && { derivedBound }),
-      ...(exemption !== undefined && { exemption }),
     });
   }
 }
@@ -149,14 +134,6 @@ function withSeed(excused: ExcusedChecks, seed: Seed | undefined): ExcusedChecks
   return excused.longestMs === undefined || seed === undefined
     ? excused
     : { ...excused, seedOfLongest: seed };
-}
-
-function higherBound(
-  a: PropertyTally['derivedBound'],
-  b: PropertyTally['derivedBound'],
-): PropertyTally['derivedBound'] {
-  if (a === undefined || b === undefined) return a ?? b;
-  return { ...(b.bound > a.bound ? b : a), runs: a.runs + b.runs };
 }
 
 function seedsOfExemptions(excused: readonly ExcusedChecks[], seed: Seed): Record<string, Seed> {

@@ -1,4 +1,5 @@
 import type { Activity, ExpectedService, ServedCount } from '../../sim/index.ts';
+import { mergeBy, mergeOptional } from '../../sim/primitives/values/group-by.ts';
 import { addServed } from '../../sim/runs/results/served-counts.ts';
 import type { Seed } from '../seed.ts';
 import type { RunEvidence } from './evidence.ts';
@@ -45,14 +46,18 @@ export function withSeed(totals: RunTotals, firstSeed: Seed): RunTotals {
 
 /** Adds the totals of later runs to those of earlier ones. */
 export function addTotals(before: RunTotals, next: RunTotals): RunTotals {
-  const [a, b] = [before.expectedService, next.expectedService];
-  const expectedService =
-    a && b
-      ? { ...a, expected: addServed(a.expected, b.expected), inOutages: addServed(a.inOutages, b.inOutages) }
-      : (a ?? b);
+  const expectedService = mergeOptional(before.expectedService, next.expectedService, (a, b) => ({
+    ...a,
+    expected: addServed(a.expected, b.expected),
+    inOutages: addServed(a.inOutages, b.inOutages),
+  }));
+  const nameOf = ({ name }: { readonly name: string }): string => name;
   return {
-    features: mergeByName(before.features, next.features, (x, y) => ({ ...x, runs: x.runs + y.runs })),
-    activity: mergeByName(before.activity, next.activity, addActivity),
+    features: mergeBy([...before.features, ...next.features], nameOf, (a, b) => ({
+      ...a,
+      runs: a.runs + b.runs,
+    })),
+    activity: mergeBy([...before.activity, ...next.activity], nameOf, addActivity),
     ...(expectedService && { expectedService }),
   };
 }
@@ -77,17 +82,4 @@ function addActivity(a: Activity, b: Activity): Activity {
     ...((a.failed ?? b.failed) !== undefined && { failed: (a.failed ?? 0) + (b.failed ?? 0) }),
     ...((a.maxMs ?? b.maxMs) !== undefined && { maxMs: Math.max(a.maxMs ?? 0, b.maxMs ?? 0) }),
   };
-}
-
-function mergeByName<T extends { readonly name: string }>(
-  before: readonly T[],
-  next: readonly T[],
-  add: (a: T, b: T) => T,
-): T[] {
-  const byName = new Map(before.map((each) => [each.name, each]));
-  for (const each of next) {
-    const known = byName.get(each.name);
-    byName.set(each.name, known === undefined ? each : add(known, each));
-  }
-  return [...byName.values()];
 }

@@ -1,7 +1,7 @@
-import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
 import { UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import { groupBy } from '../../sim/primitives/values/group-by.ts';
+import { clusterWarnings } from '../campaign/attention-tally.ts';
 import { formatRows, formatValues } from './comparison-texts.ts';
 import type { Comparison, ComparisonRow } from './comparison.ts';
 
@@ -45,19 +45,12 @@ export function formatRowWarnings(comparison: Comparison): readonly string[] {
 
 /** Returns the warnings that the summary of a campaign with the row's values would have, after those of `check-config`. */
 function warningsOf(row: ComparisonRow): readonly RowWarning[] {
-  const { refused, nonMembers, remarks = [] } = row.attention;
+  const { remarks = [] } = row.attention;
   const ofRuns = [
     ...remarks
       .filter(({ kind }) => kind !== UNUSED_CONFIGURATION)
       .map((each) => ({ ...each, key: `${each.kind} ${each.key ?? ''}` })),
-    ...nonMembers.map((each) => {
-      const text = `a node ${each.status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined'}`;
-      return { ...each, kind: '', key: text, text };
-    }),
-    ...refused.map((each) => {
-      const text = `${each.verb} ${outcomeOf(each.code)}: ${each.code}`;
-      return { ...each, kind: '', key: text, text };
-    }),
+    ...clusterWarnings(row.attention).map((each) => ({ ...each, kind: '', key: each.text })),
   ].filter(({ kind }) => !row.isRoutine || kind === UNENDED_OUTAGE);
   const accepted = (row.accepted?.failures ?? [])
     .filter(({ runs }) => runs > 0)

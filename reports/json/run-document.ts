@@ -137,6 +137,7 @@ export interface PlanDocument {
 export function runDocument(report: RunReport, requiresComplete = false): RunDocument {
   const { result, findings = [], service } = report;
   const verdict = runVerdict(report);
+  const vacuous = untestedReasons(report);
   const own = report.account?.().documents;
   // Like `properties`, only what applies to this run: a replay knows no others, and gives the same document.
   const applicable = report.properties.filter(({ id }) => result.properties.some((each) => each.id === id));
@@ -175,7 +176,8 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     ...(findings.length > 0 && {
       remarks: findings.map(({ subjects: _, atMicros: __, ...remark }) => remark),
     }),
-    ...attemptFields(report),
+    ...(vacuous.length > 0 && { vacuous }),
+    ...evidenceFields(evidenceOf(report)),
     ...(service && { service: serviceDocument(service) }),
     ...own?.facts,
     ...(report.shrunk === undefined ? {} : { shrunk: shrunkDocument(report.shrunk) }),
@@ -184,12 +186,6 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     ...(report.kept && { kept: report.kept }),
     files: report.files,
   };
-}
-
-function attemptFields(report: RunReport): Pick<RunDocument, 'vacuous' | 'attempts' | 'programs'> {
-  const evidence = evidenceOf(report);
-  const vacuous = untestedReasons(report);
-  return { ...(vacuous.length === 0 ? {} : { vacuous }), ...evidenceFields(evidence) };
 }
 
 /** Returns the size of a plan for the JSON output of runs and campaigns. */

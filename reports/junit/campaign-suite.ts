@@ -1,11 +1,10 @@
 import { signatureOf } from '../../sim/index.ts';
-import type { FailureKind, CampaignFailure } from '../campaign/failure-list.ts';
+import type { FailureKind } from '../campaign/failure-list.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
-import { campaignCommand, replayRunCommand, runCommand } from '../rerun.ts';
+import { campaignCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
-import { campaignReport, campaignVerdictLine } from '../terminal/campaign-report.ts';
-import { facts } from '../terminal/columns.ts';
+import { campaignReport, campaignVerdictLine, failureCommands } from '../terminal/campaign-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import { acceptEntry } from '../text/accepted-texts.ts';
@@ -143,18 +142,11 @@ function kindLines(kind: FailureKind, summary: CampaignSummary, rerun: Rerun): s
   return [
     `Seed ${shown.seed}`,
     ...violationFacts(shown.violation),
-    ...commands(shown, rerun),
+    ...failureCommands(shown, rerun, plainPaint),
     ...(summary.accepted === null ? [] : [`  ${acceptEntry(kind.signature)}`]),
     ...(shown.shrunk === undefined ? [] : ['', ...shrunkFacts(shown.shrunk)]),
     ...(others.length === 0
       ? []
       : [`Also seeds ${others.join(', ')}${more > 0 ? ` and ${count(more)} more` : ''}`]),
   ];
-}
-
-function commands({ seed, files }: CampaignFailure, rerun: Rerun): string[] {
-  const rows: [string, string][] = [['run it again', runCommand(seed, rerun)]];
-  if (files.trace !== undefined) rows.push(['replay it', replayRunCommand(files.trace, rerun)]);
-  if (files.report !== undefined) rows.push(['report', files.report]);
-  return facts(rows, plainPaint.dim, 'copied');
 }

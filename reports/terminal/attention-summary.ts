@@ -1,7 +1,7 @@
 import { formatClaim } from '../verdict/verdict-texts.ts';
 import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
-import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Finding } from '../../sim/index.ts';
+import { clusterWarnings } from '../campaign/attention-tally.ts';
 import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import { formatRecovery, outageFaultLines } from './client-lines.ts';
 import { wrapHanging } from './columns.ts';
@@ -65,18 +65,14 @@ export function campaignAttentionLines(attention: AttentionSummary): string[] {
 }
 
 /** Describes all warnings of a campaign. */
-export function campaignWarnings({ refused, nonMembers, remarks = [] }: AttentionSummary): readonly Entry[] {
-  const texts = [
+export function campaignWarnings(attention: AttentionSummary): readonly Entry[] {
+  const { remarks = [] } = attention;
+  return [
     ...remarks.map((each) => ({ what: formatClaim(each), details: each.remedy ? [`→ ${each.remedy}`] : [] })),
-    ...nonMembers.map(({ status, nodes, firstSeed }) => {
-      const what = status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined';
-      return `${count(nodes)} × a node ${what} (first: seed ${firstSeed})`;
-    }),
-    ...refused.map(({ verb, code, times, firstSeed }) => {
-      return `${count(times)} × ${verb} ${outcomeOf(code)}: ${code} (first: seed ${firstSeed})`;
-    }),
+    ...clusterWarnings(attention).map(({ text, times, firstSeed }) => ({
+      what: `${count(times)} × ${text} (first: seed ${firstSeed})`,
+    })),
   ];
-  return texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry));
 }
 
 /** The further lines of a hint are code, which must stay in one piece to be copied. */

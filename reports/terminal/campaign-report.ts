@@ -178,7 +178,7 @@ function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): str
       ...(sentence === undefined ? [] : [paint.dim(`  ${inlineText(sentence)}`)]),
       ...failureTable(listed, paint),
       ...(more.length === 0 ? [] : [`  also seeds ${seedList(more)}`]),
-      ...firstFailureCommands(listed, rerun, paint),
+      ...listed.slice(0, 1).flatMap((first) => failureCommands(first, rerun, paint)),
       ...failures.flatMap((failure) => shrunkLines(failure, paint)),
     ];
   });
@@ -212,10 +212,8 @@ function shrunkLines({ seed, shrunk }: CampaignFailure, paint: Paint): string[] 
   ];
 }
 
-function firstFailureCommands(failures: readonly CampaignFailure[], rerun: Rerun, paint: Paint): string[] {
-  const [failure] = failures;
-  if (failure === undefined) return [];
-  const { seed, files } = failure;
+/** Formats the commands that repeat a failure, and the path of its report. */
+export function failureCommands({ seed, files }: CampaignFailure, rerun: Rerun, paint: Paint): string[] {
   const rows: [string, string][] = [['run it again', runCommand(seed, rerun)]];
   if (files.trace !== undefined) rows.push(['replay it', replayRunCommand(files.trace, rerun)]);
   if (files.report !== undefined) rows.push(['report', files.report]);

@@ -1,5 +1,5 @@
 import type { CampaignFailure, CampaignSummary } from '../../../reports/index.ts';
-import { signatureOf } from '../../../sim/index.ts';
+import { FailureList } from '../../../reports/index.ts';
 import { CommandError } from '../../host/command-error.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import type { Host } from '../../host/host.ts';
@@ -63,22 +63,11 @@ async function withFiles(
 
 /** Returns the failures for which a campaign on a single machine would have written files. */
 function failuresNeedingFiles(failures: readonly CampaignFailure[]): ReadonlySet<CampaignFailure> {
-  const failuresOf = new Map<string, number>();
-  const kindsOf = new Map<string, Set<string>>();
-  const before = {
-    failuresOf: (property: string): number => failuresOf.get(property) ?? 0,
-    newKindOf(violation: CampaignFailure['violation']): number | null {
-      const kinds = kindsOf.get(violation.property);
-      return kinds?.has(signatureOf(violation)) === true ? null : (kinds?.size ?? 0);
-    },
-  };
+  const earlier = new FailureList();
   const wanted = new Set<CampaignFailure>();
   for (const failure of failures) {
-    const { violation } = failure;
-    const { property } = violation;
-    if (deservesFiles(violation, before) && failure.files.trace === undefined) wanted.add(failure);
-    failuresOf.set(property, before.failuresOf(property) + 1);
-    kindsOf.getOrInsert(property, new Set()).add(signatureOf(violation));
+    if (deservesFiles(failure.violation, earlier) && failure.files.trace === undefined) wanted.add(failure);
+    earlier.add(failure);
   }
   return wanted;
 }

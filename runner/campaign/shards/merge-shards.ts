@@ -82,7 +82,7 @@ function mergedCampaign(
   const tally = new CampaignTally(frame);
   const adopt = (failure: CampaignFailure): CampaignFailure => {
     const { chain, ...rest } = failure;
-    const hasFiles = deservesFiles(failure.violation, tally);
+    const hasFiles = deservesFiles(failure.violation, tally.failed);
     return {
       ...rest,
       files: hasFiles ? failure.files : {},

@@ -99,7 +99,7 @@ async function filesOf(
   isPostponed: boolean,
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;
-  if (violation === null || !deservesFiles(violation, tally)) return {};
+  if (violation === null || !deservesFiles(violation, tally.failed)) return {};
   const isShown = tally.failures === 0;
   if (!isShown && request.namesOneFailure === true) return {};
   const written = await unlessInterrupted(pool.files(run, !isShown || isPostponed));

@@ -1,5 +1,6 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { NodeIndex } from '../../primitives/process/process.ts';
+import { mergeBy } from '../../primitives/values/group-by.ts';
 
 /**
  * - `exempt`: the promise does not apply, for a reason that the simulator knows or that the user has declared.
@@ -70,12 +71,9 @@ export interface OpenExemption {
 
 /** Sums up the counts of equal causes, in the order in which they first occur. */
 export function sumOfExcused(all: readonly ExcusedChecks[]): readonly ExcusedChecks[] {
-  const sums = new Map<string, ExcusedChecks>();
-  for (const each of all) {
-    const key = `${each.effect} ${each.cause}`;
-    const sum = sums.get(key);
-    const longest = sum === undefined || (each.longestMs ?? -1) > (sum.longestMs ?? -1) ? each : sum;
-    sums.set(key, { ...longest, checks: each.checks + (sum?.checks ?? 0) });
-  }
-  return [...sums.values()];
+  const keyOf = ({ effect, cause }: ExcusedChecks): string => `${effect} ${cause}`;
+  return mergeBy(all, keyOf, (a, b) => ({
+    ...((b.longestMs ?? -1) > (a.longestMs ?? -1) ? b : a),
+    checks: a.checks + b.checks,
+  }));
 }

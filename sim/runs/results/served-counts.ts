@@ -1,3 +1,4 @@
+import { mergeBy } from '../../primitives/values/group-by.ts';
 import type { ExclusionCause, ServedCount } from './activity.ts';
 
 const EXCLUSION_CAUSES: readonly ExclusionCause[] = ['pending', 'queueFull', 'unsent'];
@@ -27,10 +28,6 @@ function addGroups<G extends { readonly times: number }>(
   keyOf: (group: G) => string,
 ): readonly G[] {
   if (next === undefined) return before ?? [];
-  const byKey = new Map(before?.map((each) => [keyOf(each), each]));
-  for (const each of next) {
-    const known = byKey.get(keyOf(each));
-    byKey.set(keyOf(each), known === undefined ? each : { ...known, times: known.times + each.times });
-  }
-  return [...byKey.values()].sort((a, b) => b.times - a.times || (keyOf(a) < keyOf(b) ? -1 : 1));
+  const groups = mergeBy([...(before ?? []), ...next], keyOf, (a, b) => ({ ...a, times: a.times + b.times }));
+  return groups.sort((a, b) => b.times - a.times || (keyOf(a) < keyOf(b) ? -1 : 1));
 }
