@@ -67,13 +67,17 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
     const failure = end === undefined || isVague(end.outcome) ? 'unknown' : 'refused';
     return { cluster: cluster === was.cluster, outcome: outcome === (remedy === '' ? 'passed' : failure) };
   },
-  'join-ended': ({ join, node, outcome }, { now, was, before }) => {
+  'join-ended': ({ join, node, outcome, found }, { now, was, before, sent }) => {
     const { forwarding, leading } = was.membership.joining;
     const isLate = forwarding.pending.some(
       (each) => each.payload.node === node && timesOutAs(outcome, each, now),
     );
     const isUnderWay = leading.job?.step === 'binding' || memberOf(before.configuration, node) !== undefined;
-    return { outcome: !isVague(outcome) || (join < 0 ? isLate : isUnderWay) };
+    const codes = sent.flatMap(({ message }) =>
+      message.kind === 'join-refused' && message.refusal.found === found ? [message.refusal.code] : [],
+    );
+    const isAsSent = codes.length === 0 || codes.some((code) => code === outcome);
+    return { outcome: isAsSent && (!isVague(outcome) || (join < 0 ? isLate : isUnderWay)) };
   },
   'join-given-up': ({ cluster, found }, { was }) => ({
     cluster: cluster === was.cluster,
