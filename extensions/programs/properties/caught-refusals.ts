@@ -2,6 +2,7 @@ import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import type {
   Claim,
   Finding,
+  Micros,
   Monitor,
   NodeIndex,
   ProcessTypes,
@@ -74,17 +75,18 @@ export function refusalGaps(findings: readonly Finding[]): readonly Claim[] {
     );
 }
 
-/** The hint for an error that follows a {@link FirstLack}. */
+/** The hint for an error that follows one of the {@link Lacks}. */
 export const TOLERATE_THE_LACK =
   "If the program behaves in the same way without that, name it in the program's option tolerate. Lockstep then judges its errors.";
 
 /**
- * Records the first thing that any program of a run has lacked. State can carry its effect to any later time, and messages or
- * a shared disk to any node, so no later error can be blamed on a program.
+ * Records what the programs of a run have lacked. State can carry the effect to any later time, and messages or a shared disk to
+ * any node, so no later error can be blamed on a program. A probe, whose caller expects that the command may be missing, explains
+ * only the requests during which it fails, or it would hide every error of a service that looks for `ldd` when it starts.
  */
-export class FirstLack implements Monitor<ProcessTypes> {
-  /** Such as `app did not find the command git`. */
-  text: string | undefined;
+export class Lacks implements Monitor<ProcessTypes> {
+  private first: string | undefined;
+  private lastProbe: { readonly at: Micros; readonly text: string } | undefined;
   private readonly view: WorldView<ProcessTypes>;
 
   constructor(view: WorldView<ProcessTypes>) {
@@ -92,13 +94,23 @@ export class FirstLack implements Monitor<ProcessTypes> {
   }
 
   onNote(node: NodeIndex, note: unknown): void {
-    this.text ??= refusalIn(this.view, node, note)?.text;
+    const { text } = refusalIn(this.view, node, note) ?? {};
+    if (text === undefined) return;
+    if ((note as CommandNote).isProbe === true) this.lastProbe = { at: this.view.now, text };
+    else this.first ??= text;
   }
 
-  /** Returns the gap that takes the place of a failure, if a lack has preceded it. */
-  gapFor(subject: string): Claim | undefined {
-    if (this.text === undefined) return undefined;
-    return missed(subject, `which followed something that is not simulated: ${this.text}`, TOLERATE_THE_LACK);
+  /** Returns a lack that can explain the response to a request of this time, such as `app did not find the command git`. */
+  behind(requestedAt: Micros): string | undefined {
+    const { first, lastProbe } = this;
+    return lastProbe !== undefined && lastProbe.at >= requestedAt ? lastProbe.text : first;
+  }
+
+  /** Returns the gap that takes the place of such a request's failure, if a lack can explain it. */
+  gapFor(subject: string, requestedAt: Micros): Claim | undefined {
+    const text = this.behind(requestedAt);
+    if (text === undefined) return undefined;
+    return missed(subject, `which followed something that is not simulated: ${text}`, TOLERATE_THE_LACK);
   }
 }
 

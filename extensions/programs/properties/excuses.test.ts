@@ -112,11 +112,16 @@ testExcuse(NEVER_READY, {
   withBug: () => withResponses(503, 500).end(),
 });
 
-const NO_GIT = { kind: 'command-missing', command: 'git', isProbe: true };
+const NO_GIT = { kind: 'command-missing', command: 'git' };
 
 testExcuse(NOT_SIMULATED, {
   alone: () => withResponses().note(DB, NO_GIT).at(60).exchange(ANN, { url: '/' }, { status: 500 }).end(),
   withBug: () => withResponses(500).note(DB, NO_GIT).end(),
+});
+
+it('a probe that has failed before a request does not hide its server error', () => {
+  const world = withResponses().note(DB, { ...NO_GIT, isProbe: true });
+  expect(world.at(60).exchange(ANN, { url: '/' }, { status: 500 }).end().violation).not.toBeNull();
 });
 
 it('a missing command leaves the 503 of a server that is starting exempt', () => {

@@ -7,7 +7,7 @@ import type { LogNote } from '../../runtime/labels/log-lines.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isEngineError, isTolerated, parseLoggedError } from '../../runtime/tolerated-errors.ts';
-import { FirstLack } from '../caught-refusals.ts';
+import { Lacks } from '../caught-refusals.ts';
 import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
 import { kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
@@ -20,7 +20,7 @@ const INTERNAL_SERVER_ERROR = 500;
  * a gap after a program has lacked something in the simulation.
  */
 export class FaultyCode implements Monitor<ProcessTypes> {
-  readonly parts: readonly [FirstLack];
+  readonly parts: readonly [Lacks];
   /** One claim for each such response. */
   readonly claims: Claim[] = [];
   private readonly view: WorldView<ProcessTypes>;
@@ -28,7 +28,7 @@ export class FaultyCode implements Monitor<ProcessTypes> {
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
-    this.parts = [new FirstLack(view)];
+    this.parts = [new Lacks(view)];
   }
 
   /** Checks a response that has just arrived. */
@@ -37,8 +37,11 @@ export class FaultyCode implements Monitor<ProcessTypes> {
     if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < sent.requestedAt) return;
     const subject = `the server errors of ${kindOf(sent.request)} from ${last.place} (${normalizeMessage(last.message)})`;
     const remedy = "Fix it, or name the error in the program's option tolerate.";
-    const [lack] = this.parts;
-    this.claims.push(lack.gapFor(subject) ?? failure(subject, 'because faulty code has logged this', remedy));
+    const [lacks] = this.parts;
+    this.claims.push(
+      lacks.gapFor(subject, sent.requestedAt) ??
+        failure(subject, 'because faulty code has logged this', remedy),
+    );
   }
 
   onNote(node: NodeIndex, observed: unknown): void {

@@ -5,7 +5,7 @@ import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import { isEngineError } from '../../runtime/tolerated-errors.ts';
-import { FirstLack } from '../caught-refusals.ts';
+import { Lacks } from '../caught-refusals.ts';
 import { UndisturbedTime } from '../undisturbed-time.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
@@ -21,7 +21,7 @@ export const responseAudit: Audit = (run) => {
   const completed: Completed[] = [];
   const periods = new ProgramFaultPeriods(view);
   const undisturbed = new UndisturbedTime(view);
-  const lack = new FirstLack(view);
+  const lacks = new Lacks(view);
   const responses = trackOperations(view, (operation) => () => {
     const { status } = Object(operation.response) as HttpResponse;
     if (isServed(operation.response) === null) return;
@@ -29,11 +29,11 @@ export const responseAudit: Audit = (run) => {
     const each = { ...operation, status, precedesFaults: !undisturbed.hasFault, faultsEndAt };
     completed.push(each);
     auditSuccess(each, run);
-    auditCall(each, lack, run);
+    auditCall(each, lacks, run);
   });
   auditTimeouts(run);
   return {
-    parts: [periods, undisturbed, lack, responses],
+    parts: [periods, undisturbed, lacks, responses],
     onResult({ properties }) {
       auditLatency(completed, run);
       if (!properties.some(({ id }) => id === ANSWERS_IN_THE_END)) return;
@@ -69,14 +69,14 @@ function auditSuccess({ node, request, status = Infinity }: Completed, { view, c
 }
 
 /** A function may reject a call on purpose, as a server does with a 4xx status. An error of the language is like a 500. */
-function auditCall(call: Completed, lack: FirstLack, { definition, claim }: AuditedRun): void {
+function auditCall(call: Completed, lacks: Lacks, { definition, claim }: AuditedRun): void {
   const { request, response, precedesFaults } = call;
   if (definition.defaultProperties === false || !precedesFaults || isFetch(request)) return;
   if (!isEngineError((Object(response) as HttpResponse).error ?? '')) return;
   const remedy = 'If the call is meant to fail, catch the error in its function, and return a result.';
   const reason = `because without any fault, ${formatOperation(call)}`;
   const subject = `the faulty code in ${kindOf(request)}`;
-  claim(lack.gapFor(subject) ?? failure(subject, reason, remedy));
+  claim(lacks.gapFor(subject, call.requestedAt) ?? failure(subject, reason, remedy));
 }
 
 /** An error meets an objective on latency as well as a success does. */

@@ -7,7 +7,7 @@ import type {
   Reporter,
   WorldView,
 } from '../../../../sim/index.ts';
-import { FirstLack, TOLERATE_THE_LACK } from '../caught-refusals.ts';
+import { Lacks, TOLERATE_THE_LACK } from '../caught-refusals.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import {
   causeAt,
@@ -91,7 +91,7 @@ export function serverErrorMonitor(
   const faults = new FaultAftermath(view);
   let isReady = false;
   let firstRefusal: Operation | undefined;
-  const lack = new FirstLack(view);
+  const lacks = new Lacks(view);
   /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
   const servedAt = new Map<string, Micros>();
   const unrecovered = new Map<string, Operation[]>();
@@ -111,7 +111,7 @@ export function serverErrorMonitor(
     }
   };
   return {
-    parts: [faults, lack],
+    parts: [faults, lacks],
     onEnd() {
       if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
       for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
@@ -128,8 +128,9 @@ export function serverErrorMonitor(
       }
       if (status < 500) return report.exercise(ID);
       onUnexplained(operation);
-      if (lack.text !== undefined)
-        return report.excuse?.(ID, NOT_SIMULATED, `${lack.text} before ${kindOf(operation.request)} failed`);
+      const lack = lacks.behind(operation.requestedAt);
+      if (lack !== undefined)
+        return report.excuse?.(ID, NOT_SIMULATED, `${lack} before ${kindOf(operation.request)} failed`);
       report.exercise(ID);
       report.violate(ID, {
         node: operation.node,
