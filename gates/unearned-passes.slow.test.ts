@@ -81,7 +81,7 @@ it('the entry for one undecided check does not accept another of the same proper
 
   expect(
     [first, second]
-      .map(({ undecided }) => /find the command git during (\S+ \S+)/.exec(undecided)?.[1])
+      .map(({ undecided }) => /find the command git before (\S+ \S+)/.exec(undecided)?.[1])
       .sort(),
   ).toEqual(['GET http://app/tag', 'GET http://app/version']);
 });
