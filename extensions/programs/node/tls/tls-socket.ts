@@ -53,6 +53,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   _requestCert: boolean;
   _rejectUnauthorized: boolean;
   override _hadError = false;
+  #hasSkippedTimeout = false;
   secureConnecting = true;
   servername: string | false | null = null;
   alpnProtocol: string | false | null = null;
@@ -384,6 +385,14 @@ export class TLSSocket extends Socket implements HandshakeListener {
   override _write(...given: Parameters<Socket['_write']>): void {
     if (!this.connecting) this.sendClientHello();
     super._write(...given);
+  }
+
+  /** Node's first check mistakes a write that waits for the handshake for progress, so such a timeout takes twice as long. */
+  override _onTimeout(): void {
+    const isWriteWaiting = !this.connecting && !this._secureEstablished && this.bytesWritten > 0;
+    if (!isWriteWaiting || this.#hasSkippedTimeout) return super._onTimeout();
+    this.#hasSkippedTimeout = true;
+    this._unrefTimer();
   }
 
   override _destroy(...given: Parameters<Socket['_destroy']>): void {
