@@ -9,7 +9,7 @@ import {
 import type { Fault, Micros, Version, VersionState, Duration } from '../../../sim/index.ts';
 import { isStepOf, program } from '../runtime/current.ts';
 import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
-import { fetch, timeoutSignal } from '../node/http/fetch.ts';
+import { fetchAs, timeoutSignal } from '../node/http/fetch.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Signal } from '../runtime/signals.ts';
 import type { ScriptRun } from './script-run.ts';
@@ -69,7 +69,8 @@ export class RunningScript implements ScriptWorld {
     // request.
     const headers = { ...request.headers, connection: 'close' };
     const check = this.run.watchRequest({ ...request, url });
-    const response = await fetch(url, { ...request, headers, signal: timeoutSignal(limit / MILLISECOND) });
+    const signal = timeoutSignal(limit / MILLISECOND);
+    const response = await fetchAs({ jar: null, hasTimeouts: false }, url, { ...request, headers, signal });
     check(response.status);
     return response;
   }

@@ -1,7 +1,7 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { program } from '../../runtime/current.ts';
 import { expectInteger, withCode } from '../internal/argument-errors.ts';
-import type { ClientResponse } from './client/client-connection.ts';
+import type { ClientConnection, ClientResponse } from './client/client-connection.ts';
 import type { Bytes } from '../../os/tcp/transport.ts';
 import { headerOf } from './client/header-of.ts';
 import { FetchResponse } from './fetch-response.ts';
@@ -9,6 +9,7 @@ import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing
 import { setTimeout } from '../timers/timers.ts';
 import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 import { fetchPool } from './client/client-pool.ts';
+import { FetchTimeouts } from './client/fetch-timeouts.ts';
 import { dispatch, globalDispatcher } from './dispatcher.ts';
 import type { Dispatcher, OutgoingRequest } from './dispatcher.ts';
 import { hasIntegrity } from './integrity.ts';
@@ -34,12 +35,20 @@ const DEFAULT_HEADER_LINES: ReadonlyMap<object, string> = new Map(
 
 /** Implements the global `fetch` over the simulated network. */
 export function fetch(input: string | URL | Request, options: Options = {}): Promise<Response> {
-  return fetchWithCookies(null, input, options);
+  return fetchAs({ jar: null, hasTimeouts: true }, input, options);
 }
 
-/** `fetch` with a cookie jar, which also stores the cookies of redirects. */
-export async function fetchWithCookies(
-  jar: CookieJar | null,
+/** How one of Lockstep's own clients differs from a program. */
+interface Client {
+  /** Stores cookies, also those of redirects. */
+  readonly jar: CookieJar | null;
+  /** Whether Node's timeouts apply. Without them, only the signal ends a request that gets no response. */
+  readonly hasTimeouts: boolean;
+}
+
+/** `fetch` with the settings of a client. */
+export async function fetchAs(
+  { jar, hasTimeouts }: Client,
   input: string | URL | Request,
   options: Options,
 ): Promise<Response> {
@@ -54,7 +63,7 @@ export async function fetchWithCookies(
     signal?.throwIfAborted();
     const request = jar === null ? sent : withCookies(sent, jar);
     const response = await (dispatcher === undefined
-      ? sendRequest(request, signal)
+      ? sendRequest(request, signal, hasTimeouts)
       : dispatch(dispatcher, request, signal).catch((error: Error) => {
           signal?.throwIfAborted();
           throw fetchError(error);
@@ -211,36 +220,57 @@ function redirectTarget(location: string, base: URL): URL {
   }
 }
 
-function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise<ClientResponse> {
+function sendRequest(
+  sent: OutgoingRequest,
+  signal: AbortSignal | null,
+  hasTimeouts: boolean,
+): Promise<ClientResponse> {
   return new Promise((resolve, reject) => {
     const { url, method } = sent;
     if (!/^https?:$/.test(url.protocol)) throw fetchError(new Error(`unknown scheme ${url.protocol}`));
     let response: ClientResponse | null = null;
+    let isAborted = false;
     const start = timeOfRequest();
     const published = usesChannels() ? new PublishedRequest(sent) : null;
+    const timeouts = hasTimeouts
+      ? new FetchTimeouts(program().kernel, url, (error) => connection?.fail(error))
+      : null;
     const abort = (): void => {
+      isAborted = true;
       const reason = signal?.reason as Error;
       published?.ended(reason);
       response?.body.fail(reason);
       reject(reason);
-      connection?.close();
+      // Node lets a TLS handshake continue until it succeeds or times out.
+      if (!(hasTimeouts && url.protocol === 'https:' && connection?.isConnecting === true))
+        connection?.close();
     };
     const bytes = serializeRequest(published === null ? sent : { ...sent, headers: published.allHeaders() });
-    const connection = fetchPool.get().send(url, {
+    const connection: ClientConnection | null = fetchPool.get().send(url, {
       method,
       bytes,
-      connecting: () => published?.connecting(),
-      sent: (peer) => published?.sent(bytes, peer),
+      connecting() {
+        timeouts?.set('Connect');
+        published?.connecting();
+      },
+      sent(peer) {
+        if (isAborted) return connection?.close();
+        timeouts?.set('Headers');
+        published?.sent(bytes, peer);
+      },
+      awaitsBody: (isPaused) => timeouts?.set(isPaused ? null : 'Body'),
       onResponse(begun) {
         response = begun;
         published?.responded(begun);
         resolve(begun);
       },
       failed(error) {
+        timeouts?.set(null);
         published?.failed(error);
         reject(fetchError(error));
       },
       ended(trailers) {
+        timeouts?.set(null);
         if (response !== null) published?.ended(response.body.error, trailers);
         signal?.removeEventListener('abort', abort);
         if (response !== null)

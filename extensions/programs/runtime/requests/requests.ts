@@ -1,7 +1,7 @@
 import { thrownText } from '../../../../sim/primitives/values/thrown-text.ts';
 import { program } from '../current.ts';
 import type { EarlierResponses } from './earlier-responses.ts';
-import { fetchWithCookies } from '../../node/http/fetch.ts';
+import { fetchAs } from '../../node/http/fetch.ts';
 import { setTimeout } from '../../node/timers/timers.ts';
 import { withoutFields } from '../../properties/ready-made/request-template.ts';
 import type {
@@ -142,8 +142,8 @@ async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; 
   const open = openRequests.get().add(controller);
   try {
     const own = ownOrigin();
-    const response = await fetchWithCookies(
-      program().httpSession?.jar ?? null,
+    const response = await fetchAs(
+      { jar: program().httpSession?.jar ?? null, hasTimeouts: false },
       url.startsWith('/') ? `${own}${url}` : url,
       {
         method: methodOf(request),

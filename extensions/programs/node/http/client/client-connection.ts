@@ -31,6 +31,8 @@ export interface Exchange {
   /** Called when the request has a connection. */
   sent?(peer: Peer | undefined): void;
   onResponse(response: ClientResponse): void;
+  /** Called when a body is still incomplete after new data, and when reading resumes. `isPaused` is its backpressure. */
+  awaitsBody?(isPaused: boolean): void;
   /** Called if the request fails before the response's headers arrive. */
   failed(error: Error): void;
   /** Called once the exchange is over, whether it succeeded or failed. */
@@ -72,7 +74,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
   /** Set from the final response's headers to its end. Meanwhile, a failure goes here, not to `exchange`. */
   private body: ResponseBody | null = null;
   isConnecting = true;
-  /** Carries the body's backpressure out of the parser's callback, within one call of `received`. */
+  /** False from the data that has filled the body's buffer until reading resumes. */
   private hasRoom = true;
   /** Whether the connection can be reused. Each response's headers set it, and `keepFor`, in seconds. */
   private staysOpen = false;
@@ -102,6 +104,8 @@ export class ClientConnection implements ConnectionUser, BodySource {
   }
 
   resume(): void {
+    if (!this.hasRoom && this.body !== null) this.exchange?.awaitsBody?.(false);
+    this.hasRoom = true;
     this.connection.resume();
   }
 
@@ -116,6 +120,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
     const result = parser.execute(data);
     if (result instanceof Error) this.fail(result);
     else if (isBetweenResponses(parser)) this.parser = null;
+    if (this.body !== null) this.exchange?.awaitsBody?.(!this.hasRoom);
     return this.hasRoom;
   }
 

@@ -32,7 +32,7 @@ export class StreamTransport implements Transport {
   }
 
   close(): void {
-    this.socket.destroySoon();
+    this.socket.destroy();
   }
 
   reset(): void {
