@@ -91,7 +91,7 @@ describe('a silent connection', () => {
     const { violation } = await observedRun(systemWith(''), { faults });
     expect(violation).toMatchObject({
       property: 'answers-in-the-end',
-      message: 'A request is never served again after a connection has gone silent.',
+      message: 'A request is still not served 10 min after a connection has gone silent.',
       remedy: expect.stringContaining("faults: { except: ['blackhole'] }") as string,
     });
   });
@@ -134,6 +134,7 @@ describe('a silent connection', () => {
   it('gives a warning if the program only half-closes it, and waits for the peer', async () => {
     const { findings } = await observedRun(systemWith(heartbeat(4, 'own.end()')), { faults, requests: [] });
     expect(findings?.[0]?.text).toContain('it still waited for it to close 10 min later');
+    expect(findings?.[0]?.remedy).toContain('Destroy the connection');
   });
 
   it('excuses no call that hangs after the program has given it up', async () => {

@@ -49,7 +49,7 @@ const MAX_EXTRA_EVENTS = 5000;
 
 const CHECK_INTERVAL = SECOND;
 
-const OUTAGE_MESSAGE = 'A request is never served again after a connection has gone silent.';
+const OUTAGE_MESSAGE = `A request is still not served ${durationOfMicros(MAX_WAIT)} after a connection has gone silent.`;
 
 /** The liveness properties that a single hanging call violates. For the others, the system as a whole has stalled. */
 const ONE_CALL_VIOLATES = [ANSWERS_IN_THE_END, 'no-leaked-transaction', 'no-leaked-connection'];
@@ -57,6 +57,8 @@ const ONE_CALL_VIOLATES = [ANSWERS_IN_THE_END, 'no-leaked-transaction', 'no-leak
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
 const TIMEOUT_HINT =
   'Close the connection after a response timeout, also during its login. TCP keep-alive does not help while sent data is unacknowledged.';
+const CLOSING_HINT =
+  'Destroy the connection if it has not closed after a timeout. Half-closing it, as `end()` does, waits for the peer.';
 const SHORTER_KEEP_ALIVE_HINT =
   'Shorten the delay of its TCP keep-alive, or give the connection a heartbeat or a response timeout.';
 
@@ -394,6 +396,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   /** Keep-alive sends no probe while data is unacknowledged, and the program may have enabled it already. */
   private hintFor(silent: SilentConnection): string {
     const connection = this.connectionOf(silent);
+    if (connection?.isEnding === true) return CLOSING_HINT;
     if (connection !== undefined && connection.queued > 0) return TIMEOUT_HINT;
     return (connection?.keepAliveIdle ?? Infinity) < Infinity ? SHORTER_KEEP_ALIVE_HINT : HINT;
   }
