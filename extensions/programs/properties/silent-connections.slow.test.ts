@@ -91,7 +91,7 @@ describe('a silent connection', () => {
     const { violation } = await observedRun(systemWith(''), { faults });
     expect(violation).toMatchObject({
       property: 'answers-in-the-end',
-      message: 'A request is still not served 10 min after a connection has gone silent.',
+      message: 'A request is never served again after a connection has gone silent.',
       remedy: expect.stringContaining("faults: { except: ['blackhole'] }") as string,
     });
   });

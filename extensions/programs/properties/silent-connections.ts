@@ -49,7 +49,8 @@ const MAX_EXTRA_EVENTS = 5000;
 
 const CHECK_INTERVAL = SECOND;
 
-const OUTAGE_MESSAGE = `A request is still not served ${durationOfMicros(MAX_WAIT)} after a connection has gone silent.`;
+/** Stored entries of `accept` contain this text. */
+const OUTAGE_MESSAGE = 'A request is never served again after a connection has gone silent.';
 
 /** The liveness properties that a single hanging call violates. For the others, the system as a whole has stalled. */
 const ONE_CALL_VIOLATES = [ANSWERS_IN_THE_END, 'no-leaked-transaction', 'no-leaked-connection'];
