@@ -88,6 +88,7 @@ it.each([
   // After a violation, pending requests do not count as unserved.
   expect(Object.keys(observer.findings({ ...result, violation: {} as Violation }).counts ?? {})).toEqual([
     'outage',
+    'recovery',
   ]);
   expect(clientObserver({ requests }, ANY_CLIENT, true).findings(result)).toEqual({});
 });

@@ -6,7 +6,7 @@ import { ANY_CLIENT, ClientWaits } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
 import { FaultPeriods } from './fault-periods.ts';
 import { slowRecoveries } from './outage-fault.ts';
-import { recoveriesOf, slowestOf } from './recoveries.ts';
+import { slowestRecovery } from './recoveries.ts';
 import { longestOf, outagesOf, serviceOf } from './service-of.ts';
 
 /**
@@ -49,7 +49,7 @@ export function clientObserver(
       const unserved = known.filter(({ isServed }) => !isServed).length;
       const outages = outagesOf(waits.all, virtualMicros, faults.all);
       const outage = longestOf(outages);
-      const recovery = slowestOf(recoveriesOf(known, virtualMicros, faults.all));
+      const recovery = slowestRecovery(known, virtualMicros, faults.all, outages.at(-1));
       // An outage before the first client is served is startup, not a slow recovery.
       const findings = slowRecoveries(outages.filter(({ from }) => from >= waits.servedFrom));
       const service = whole

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { ClientWait } from '../../runs/results/client-wait.ts';
-import { recoveriesOf, slowestOf, waitsDuring } from './recoveries.ts';
+import { recoveriesOf, waitsDuring } from './recoveries.ts';
+import { serviceOf } from './service-of.ts';
 
 type Seconds = readonly [from: number, until: number];
 
@@ -66,8 +67,18 @@ it('a recovery ends exactly at the next fault, and belongs to the later of two t
   expect(recoveries([wait([9, 11])], [10, 10])).toEqual([['f0', 1, true]]);
   expect(recoveries([refused(21), wait([30, 31])], [10, 20])).toEqual([['f0', 1, true]]);
   expect(recoveries([wait([11, 200])], [10, 20], [150, 160])).toEqual([['f0', 80, false]]);
-  const lengths = [1, 3, 2].map((length) => ({ fault: '', at: 0, from: 0, length, isComplete: true }));
-  expect(slowestOf(lengths)?.length).toBe(3);
+});
+
+it.each([
+  ['never ends', [], { length: 70 * SECOND, isComplete: false }],
+  ['ends', [wait([95, 96])], { length: SECOND, isComplete: true }],
+])('the slowest recovery, if one request is served before an outage that %s', (_name, later, expected) => {
+  const waits = [wait([20, 21]), ...[25, 60, 94].map((at) => wait([at, at + 1], false)), ...later];
+  const faults = [{ name: 'crash a', from: 10 * SECOND, until: 20 * SECOND, sides: [] }];
+  expect(serviceOf(waits, 100 * SECOND, String, faults)?.recovery).toMatchObject({
+    from: 20 * SECOND,
+    ...expected,
+  });
 });
 
 it('an overtaken request waits for a recovery only if it ends within it', () => {

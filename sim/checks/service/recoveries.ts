@@ -1,7 +1,7 @@
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { ClientWait } from '../../runs/results/client-wait.ts';
-import type { Recovery } from '../../runs/results/outage.ts';
+import type { Outage, Recovery } from '../../runs/results/outage.ts';
 import { joined, lengthOf } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 
@@ -30,9 +30,22 @@ export function recoveriesOf(
   return recoveries;
 }
 
-/** Returns the longest recovery. Of equally long ones, it returns the first. */
-export function slowestOf(recoveries: readonly Recovery[]): Recovery | undefined {
-  return recoveries.toSorted((a, b) => b.length - a.length)[0];
+/**
+ * Returns the longest recovery, or the first of equally long ones. A response does not end one if an outage follows that no
+ * later response ends, as when only a health check still succeeds.
+ */
+export function slowestRecovery(
+  waits: readonly ClientWait[],
+  end: Micros,
+  faults: readonly FaultPeriod[],
+  lastOutage: Outage | undefined,
+): Recovery | undefined {
+  const recoveries = [...recoveriesOf(waits, end, faults)];
+  const { from = end, fault: { name, at, outlastedBy: length = 0 } = {} } = lastOutage ?? {};
+  const fault = faults.findLast((each) => each.name === name && each.from === at);
+  if (fault !== undefined && length > 0 && !waits.some(({ isServed, until }) => isServed && until > from))
+    recoveries.push({ fault: fault.name, at: fault.from, from: fault.until, length, isComplete: false });
+  return recoveries.sort((a, b) => b.length - a.length)[0];
 }
 
 /** Returns the requests that a recovery kept waiting or refused. */

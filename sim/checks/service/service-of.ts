@@ -7,7 +7,7 @@ import type { ServedOperations, ServiceLevel, WorstClients } from '../../runs/re
 import { lengthOf, outagesIn } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import { faultBefore } from './outage-fault.ts';
-import { recoveriesOf, slowestOf } from './recoveries.ts';
+import { slowestRecovery } from './recoveries.ts';
 
 /** The minimum length of an outage. A shorter period without service may be just one slow response. */
 const MIN_OUTAGE = SECOND;
@@ -33,7 +33,7 @@ export function serviceOf(
   const [reads, writes] = ['read', 'write'].map((kind) => waits.filter(({ what }) => what === kind));
   const outages = outagesOf(waits, end, faults);
   const longest = longestOf(outages);
-  const recovery = slowestOf(recoveriesOf(waits, end, faults));
+  const recovery = slowestRecovery(waits, end, faults, outages.at(-1));
   const worst = all.p99 === undefined ? null : worstOf(clients, all.p99);
   const [slowest] = waits.filter(({ isServed }) => isServed).sort((a, b) => lengthOf(b) - lengthOf(a));
   return {
