@@ -1,8 +1,14 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
-import { FAILURES, failingAfterRestart, killedAt } from '../dev/reasons/testing/unearned-passes.ts';
+import {
+  FAILURES,
+  KILLED_EARLY,
+  brokenNotes,
+  failingAfterRestart,
+  killedAt,
+} from '../dev/reasons/testing/unearned-passes.ts';
 import { createBackend } from '../runner/create-backend.ts';
-import { accepting, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
+import { KILL, accepting, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
 
 /* Each system would pass although its runs have shown nothing. Its correct neighbour passes. */
 
@@ -22,12 +28,86 @@ it('the entry for one lasting refusal does not accept another status', async () 
   });
 });
 
+it.each([
+  ['gets 409', KILLED_EARLY, 'status = 409'],
+  ['is not served by isServed', `${KILLED_EARLY}, isServed: ({ status }) => status < 400`, 'status = 409'],
+  ['times out', KILLED_EARLY, 'return'],
+  [
+    'is generated, and gets 503',
+    `...service, ${KILL.replace('3 * SECOND', 'SECOND / 100')}, requests: { ann: [get, { url: 'http://app/notes' }] }, properties: [answersInTheEnd()]`,
+    'status = 503',
+  ],
+])('a campaign fails if a request %s from a fault on, before any success', async (_name, parts, code) => {
+  expect((await campaignOf(parts, brokenNotes(code))).outcome).toBe('violated');
+});
+
+it.each([403, 409])('a request that gets %i without faults too is only a gap', async (status) => {
+  expect(
+    await campaignOf(KILLED_EARLY, server(`if (request.url === '/notes') status = ${status}`)),
+  ).toMatchObject({
+    outcome: 'incomplete',
+    acceptable: ['unchecked GET http://app/notes, which never succeeded'],
+  });
+});
+
+it('a listed request that gets 503 from a fault on fails, although it has never succeeded', async () => {
+  const parts =
+    "...service, requests: { ann: [get, { url: 'http://app/notes' }] }, properties: [answersInTheEnd()]";
+  const scenario = `duration: 30s\nfaults: [{ at: 1s, crash: app, signal: SIGKILL, for: 1s }]
+requests: [{ at: 5s, node: ann, body: { url: 'http://app/' } }, { at: 9s, node: ann, body: { url: 'http://app/notes' } }]`;
+  expect((await campaignOf(parts, brokenNotes('status = 503'), scenario)).acceptable).toEqual([
+    'observed the outage of GET http://app/notes after a fault',
+  ]);
+});
+
+it('a resource whose creation a fault has prevented may stay missing', async () => {
+  const reads = [10, 15, 20].map((at) => `{ at: ${at}s, node: ann, body: { url: 'http://app/note' } }`);
+  const scenario = `duration: 30s\nfaults: [{ at: 1s, crash: app, signal: SIGKILL, for: 3s }]
+requests: [{ at: 2s, node: ann, body: { url: 'http://app/', method: PUT } }, ${reads.join()}]`;
+  const app = server(
+    "if (request.method === 'PUT') exists = true; else if (!exists) status = 404",
+    'let exists;',
+  );
+  expect((await campaignOf('...service, properties: [answersInTheEnd()]', app, scenario)).observed).toBe('');
+});
+
+it('a summary counts the runs with observed failures, marks their property, and has all entries and a command', async () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const parts = killedAt('8', "['a', 'b', 'c', 'd']");
+  await campaignIn(sandbox, parts, { files: { 'app.mjs': forgetful(401) } });
+  expect((JSON.parse(sandbox.stdout) as { properties: unknown }).properties).toContainEqual(
+    expect.objectContaining({ id: 'answers-in-the-end', status: 'violated' }),
+  );
+  await sandbox.run(
+    createBackend(sandbox.host()),
+    '--system',
+    './system.ts',
+    '--seeds',
+    '1..2',
+    '--jobs',
+    '1',
+  );
+  expect(sandbox.stdout).toMatch(/2 runs .*, 2 failures,/);
+  expect(sandbox.stdout).toMatch(/✗ answers-in-the-end .* 2 runs/);
+  expect(sandbox.stdout.match(/accept: /g)).toHaveLength(4);
+
+  const [, options = ''] = /^ {2}run +.* (--seed .*)$/m.exec(sandbox.stdout) ?? [];
+  expect(await sandbox.run(createBackend(sandbox.host()), ...options.split(' '))).toBe(1);
+  expect(sandbox.stdout).toContain('✗ answers-in-the-end');
+});
+
+it('one error of faulty code is one failure, whichever routes it breaks', async () => {
+  const app = failingAfterRestart('null.total').replace('count === 1', 'count < 3');
+  expect((await campaignOf(killedAt('3', "['a', 'b']"), app)).acceptable).toHaveLength(1);
+});
+
 it('the entry for one error of faulty code does not accept another in the same file', async () => {
   const { acceptable } = await campaignOf(killedAt('3'), failingAfterRestart('null.total'));
   const parts = `${killedAt('3')}, ${accepting(acceptable)}`;
   expect(await campaignOf(parts, failingAfterRestart('null.price'))).toMatchObject({
     outcome: 'violated',
-    acceptable: [expect.stringMatching(/^observed .* of GET http:\/\/app\/ from .*app\.mjs \(.*'price'/)],
+    acceptable: [expect.stringMatching(/^observed the server errors from .*app\.mjs \(.*'price'/)],
   });
 });
 

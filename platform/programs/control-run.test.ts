@@ -23,6 +23,7 @@ async function statusAfter(claim: Claim, control: object | undefined): Promise<s
 }
 
 const seen = (times: Record<string, number>, ...more: Claim[]) => ({
+  result: { violation: null },
   claims: [...Object.entries(times).map(([subject, at]) => seenAt(subject, at)), ...more],
 });
 
@@ -31,6 +32,8 @@ it.each([
   ['ends before they began, as if before a token expires', seen({ 'the success': 49 }), 'open'],
   ['has that refusal now and then', seen({ 'the success': 60, 'the 401': 10 }), 'open'],
   ['ends in that refusal too', seen({ 'the 401': 60 }, met('the 401')), 'refuted'],
+  ['never succeeds either', seen({ 'the 401': 60 }), 'refuted'],
+  ['fails before any success', { result: { violation: {} } }, 'open'],
   ['cannot be made', undefined, 'open'],
 ])('judges a lasting refusal whose run without faults %s', async (_name, control, expected) => {
   expect(await statusAfter(REFUSAL, control)).toBe(expected);

@@ -14,12 +14,23 @@ export async function withTestedSuspicions<O extends Observed>(
   runControl: (kind: Suspicion['kind']) => Promise<Observed> | undefined,
 ): Promise<O> {
   const { claims = [] } = outcome;
-  const controls = new Map<Suspicion['kind'] | undefined, Observed | undefined>();
-  for (const { suspicion } of claims)
-    if (suspicion !== undefined && !controls.has(suspicion.kind))
-      controls.set(suspicion.kind, await runControl(suspicion.kind));
-  if (controls.size === 0) return outcome;
-  return { ...outcome, claims: claims.flatMap((each) => tested(each, controls.get(each.suspicion?.kind))) };
+  if (claims.every(({ suspicion }) => suspicion === undefined)) return outcome;
+  const controls = new Map<Suspicion['kind'], Observed | undefined>();
+  const test = async (claim: Claim): Promise<Claim | readonly []> => {
+    const { suspicion } = claim;
+    if (suspicion === undefined) return claim;
+    if (!controls.has(suspicion.kind)) controls.set(suspicion.kind, await runControl(suspicion.kind));
+    const control = controls.get(suspicion.kind);
+    const successor =
+      suspicion.kind === 'prolonged' &&
+      control?.claims?.find(
+        (each) => each.suspicion?.kind === 'without-faults' && each.suspicion.cause === suspicion.cause,
+      );
+    return successor ? test(successor) : tested(claim, control);
+  };
+  const results = [];
+  for (const each of claims) results.push(await test(each));
+  return { ...outcome, claims: results.flat() };
 }
 
 /** Returns the input of a control run. A prolonged one may wait as long as the runs that the system generates. */
@@ -50,5 +61,9 @@ function tested(claim: Claim, control: Observed | undefined): Claim | readonly [
     claims.find((each) => each.kind === SEEN && each.key === subject)?.atMicros ?? -1;
   if (lastSeen(key) < 0 && lastSeen(suspicion.contrary) >= suspicion.since)
     return confirmed('but never came when that run was repeated without faults');
-  return claims.find((each) => each.kind === claim.kind && each.key === key && each.isMet === true) ?? claim;
+  const refutation = claims.find(
+    (each) => each.kind === claim.kind && each.key === key && each.isMet === true,
+  );
+  // What does not succeed without faults either was not broken by them.
+  return refutation ?? (result.violation === null && lastSeen(suspicion.contrary) < 0 ? [] : claim);
 }

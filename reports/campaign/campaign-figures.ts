@@ -103,5 +103,10 @@ function claimsOfRun(run: CountedRun): readonly Claim[] {
   const idle =
     reason === undefined ? [] : [{ kind: NOTHING_TESTED, text: `a run tested nothing: ${reason}` }];
   const warnings = findings.map(({ subjects: _, atMicros: __, ...warning }) => warning);
-  return mergeClaims([...idle, ...warnings, ...claims]).map((claim) => ({ ...claim, runs: 1, firstSeed }));
+  return mergeClaims([...idle, ...warnings, ...claims]).map((claim) => ({
+    ...claim,
+    runs: 1,
+    firstSeed,
+    ...((claim.severity === 'failure' || claim.suspicion !== undefined) && { seeds: [firstSeed] }),
+  }));
 }

@@ -20,7 +20,12 @@ import { nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { campaignResult, campaignVerdict, withOpenClaims } from '../verdict/campaign-verdict.ts';
+import {
+  campaignResult,
+  campaignVerdict,
+  observedViolations,
+  withOpenClaims,
+} from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
 
 /** The data of one run that is added to a campaign's tally. */
@@ -188,6 +193,7 @@ export class CampaignTally {
     const { scenario, from, to } = this.frame;
     const extent = {
       claims,
+      accepted,
       seeds: { from, to: to ?? Math.max(from, from + done - 1), done },
       kinds: this.failed.kinds(),
       ...(this.frame.isPart === true && ({ isShard: true } as const)),
@@ -199,7 +205,7 @@ export class CampaignTally {
     const measures = this.measures();
     const seedsOfMax = this.seedsOfMax();
     const failures = this.failed.all();
-    const violations = failures.map(({ violation }) => violation);
+    const violations = [...failures.map(({ violation }) => violation), ...observedViolations(extent)];
     const checklist = checklistOf({
       infos: this.frame.properties,
       results: properties,
@@ -208,7 +214,7 @@ export class CampaignTally {
       violations,
     });
     const preconditions = new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)]));
-    const judged = { ...extent, end, vacuous, evidence, properties, preconditions, accepted };
+    const judged = { ...extent, end, vacuous, evidence, properties, preconditions };
     const remarks = claims.flatMap(({ isMet, ...claim }) => (isMet === true || claim.severity ? [] : claim));
     return {
       scenario,

@@ -1,6 +1,7 @@
 import type { RunResult } from '../../sim/index.ts';
 import type { RunReport } from '../run/run-report.ts';
-import { openClaims } from '../verdict/campaign-verdict.ts';
+import { acceptedOf } from '../campaign/accepted-tally.ts';
+import { observedViolations, openClaims } from '../verdict/campaign-verdict.ts';
 import { checklistOf } from './checklist.ts';
 import type { Checklist } from './checklist.ts';
 import type { Injected } from './injected.ts';
@@ -15,15 +16,21 @@ export function runChecklist({
   properties,
   result,
   claims = [],
-}: Part<'properties' | 'claims', 'violation' | 'properties' | 'measures'>): Checklist {
+}: Part<'properties' | 'claims', 'violation' | 'properties' | 'measures' | 'accepted'>): Checklist {
   const violations = result.violation === null ? [] : [result.violation];
   // A seed can generate nodes that some of the selected properties do not apply to.
   const checked = new Set(result.properties.map(({ id }) => id));
   const inapplicable = properties
     .filter(({ id }) => !checked.has(id))
     .map(({ id, kind }) => ({ id, kind, status: 'not-exercised', exercised: 0 }) as const);
-  const open = openClaims({ claims, seeds: { done: 1 }, kinds: violations });
+  const extent = { claims, seeds: { done: 1 }, kinds: violations, accepted: acceptedOf(result) };
+  const open = openClaims(extent);
+  const observed = observedViolations(extent).filter(
+    ({ property }) => property !== result.violation?.property,
+  );
   const results = result.properties.map((each) => {
+    if (observed.some(({ property }) => property === each.id))
+      return { ...each, status: 'violated' as const };
     const unmet = open.find(({ property }) => property === each.id);
     return unmet === undefined ? each : { ...each, undecided: unmet.text };
   });
@@ -31,7 +38,7 @@ export function runChecklist({
     infos: properties,
     results: [...results, ...inapplicable],
     measures: result.measures,
-    violations,
+    violations: [...violations, ...observed],
   });
 }
 

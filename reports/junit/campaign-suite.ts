@@ -115,6 +115,11 @@ function violationOutcome(id: string, summary: CampaignSummary, rerun: Rerun): J
   const kinds = summary.kinds.filter(({ property }) => property === id);
   const times = kinds.reduce((sum, { failures }) => sum + failures, 0);
   const [first] = kinds;
+  if (first === undefined) {
+    const verdict = campaignVerdict(summary);
+    const observed = verdict.observed.filter(({ property }) => property === id);
+    if (observed.length > 0) return completedOutcome({ ...verdict, observed }, false, `${id} was violated`);
+  }
   const found =
     first === undefined ? '' : `seed ${first.first.seed}: ${violationTexts(first.first.violation).message} `;
   const share = `${count(times)} of ${formatCount(summary.seeds.done, 'run')}`;

@@ -1,3 +1,4 @@
+import { runsWith } from '../../sim/checks/property/claim.ts';
 import { signatureOf } from '../../sim/index.ts';
 import { formatStates } from '../campaign/campaign-coverage.ts';
 import type { Coverage, CampaignProperty } from '../campaign/campaign-coverage.ts';
@@ -79,7 +80,10 @@ export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): str
   const scenario = scenarioTitle(summary);
   const acceptedRuns = formatAcceptedRuns(summary.accepted);
   const none = acceptedRuns === '' ? 'no failure' : 'no new failure';
-  const found = failed + campaignVerdict(summary).observed.length;
+  const { observed } = campaignVerdict(summary);
+  const observedSeeds = new Set(observed.flatMap((claim) => claim.seeds ?? []));
+  const found =
+    failed + runsWith(observed) - summary.failures.filter(({ seed }) => observedSeeds.has(seed)).length;
   const failures = (found === 0 ? none : formatCount(found, 'failure')) + acceptedRuns;
   const seen = summary.untilReached ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;

@@ -144,7 +144,7 @@ function summaryWith(
       : [...failureLines({ verdict, linesAbove }, clearest, summary, rerun, paint), '']),
     ...summaryFacts(
       [
-        ...blockingRows(campaignVerdict(summary)),
+        ...blockingRows(campaignVerdict(summary), rerun),
         ['accepted', sentenceLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
       ],

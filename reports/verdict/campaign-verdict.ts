@@ -1,4 +1,4 @@
-import { gap, missed } from '../../sim/checks/property/claim.ts';
+import { gap, missed, runsWith } from '../../sim/checks/property/claim.ts';
 import { SERVED_REQUESTS } from '../../sim/checks/property/obligations.ts';
 import type { Claim } from '../../sim/index.ts';
 import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
@@ -69,13 +69,34 @@ export function openClaims({ claims, seeds, kinds, isShard }: Extent): readonly 
   });
 }
 
-/** Makes each property undecided that one of the {@link openClaims} is about. */
-export function withOpenClaims(properties: readonly CampaignProperty[], extent: Extent): CampaignProperty[] {
-  const open = openClaims(extent);
+/** Returns a violation for each run in which a property has one of the {@link openClaims} as a failure that is not accepted. */
+export function observedViolations(
+  extent: Extent & Pick<JudgedCampaign, 'accepted'>,
+): { readonly property: string }[] {
+  const accept = extent.accepted?.failures.map(({ failure }) => failure) ?? [];
+  const { observed } = verdictOf(openClaims(extent), { accept });
+  return [...Map.groupBy(observed, ({ property }) => property)].flatMap(([property, claims]) =>
+    property === undefined ? [] : Array.from({ length: runsWith(claims) }, () => ({ property })),
+  );
+}
+
+/** Makes each property violated or undecided that one of the {@link openClaims} is about. */
+export function withOpenClaims(
+  properties: readonly CampaignProperty[],
+  extent: Extent & Pick<JudgedCampaign, 'accepted'>,
+): CampaignProperty[] {
+  const open = Map.groupBy(openClaims(extent), ({ property }) => property);
+  const violated = new Set(observedViolations(extent).map(({ property }) => property));
   return properties.map((each) => {
-    const { text: reason, remedy } = open.find(({ property }) => property === each.id) ?? {};
+    if (violated.has(each.id)) return { ...each, status: 'violated' };
+    const claims = open.get(each.id) ?? [];
+    const { text: reason, remedy } = claims[0] ?? {};
     if (reason === undefined || each.status !== 'held' || each.undecidedRuns !== undefined) return each;
-    return { ...each, undecidedRuns: each.runs, firstUndecided: { reason, ...(remedy && { remedy }) } };
+    return {
+      ...each,
+      undecidedRuns: runsWith(claims),
+      firstUndecided: { reason, ...(remedy && { remedy }) },
+    };
   });
 }
 

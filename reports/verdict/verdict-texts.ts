@@ -55,7 +55,12 @@ export function blockingGroups({
   return Object.entries(groups).map(([label, claims]) => ({
     label,
     texts: formatClaims(claims),
-    entries: claims.slice(0, MAX_DESCRIBED).flatMap(({ id }) => (id === undefined ? [] : acceptEntry(id))),
+    // An entry also names its failure, so none is left out.
+    entries: [
+      ...new Set(
+        (claims === observed ? claims : claims.slice(0, MAX_DESCRIBED)).flatMap(({ id }) => id ?? []),
+      ),
+    ].map(acceptEntry),
   }));
 }
 

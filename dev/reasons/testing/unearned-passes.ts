@@ -166,8 +166,30 @@ const LISTED = `duration: 30s
 requests: [${[2, 15, 25].map((at) => `{ at: ${at}s, node: ann, body: { url: 'http://app/' } }`).join()}]
 faults: [{ at: 5s, crash: app, signal: SIGKILL, for: 1s }]`;
 
+/** The service is killed before its first request. Its first route is always served. */
+export const KILLED_EARLY = killedAt('0.4', "['health', 'notes']");
+
+/** After a restart, it runs this code for each request to `/notes`. */
+export const brokenNotes = (code: string): string =>
+  server(
+    `if (isRestarted && request.url === '/notes') { ${code} }`,
+    `${IS_RESTARTED} const began = Date.now();`,
+  );
+
 export const FAILURES: Record<string, Case> = {
   ...REFUSALS,
+  'a denial that no success has preceded, unlike one that ends': {
+    wrong: KILLED_EARLY,
+    files: { 'app.mjs': brokenNotes('status = 403') },
+    rightFiles: { 'app.mjs': brokenNotes('if (count < 9) status = 403') },
+    says: 'the status 403 of GET http://app/notes, which first came after a fault',
+  },
+  'an outage that no success has preceded, unlike the wait for a lease': {
+    wrong: `${KILLED_EARLY}, defaultProperties: false`,
+    files: { 'app.mjs': brokenNotes('status = 503') },
+    rightFiles: { 'app.mjs': brokenNotes('if (Date.now() < began + 5 * 60_000) status = 503') },
+    says: 'the outage of GET http://app/notes after a fault',
+  },
   'a denial that begins with a fault, unlike that of a quota that runs out': {
     wrong: killedAt('3'),
     files: { 'app.mjs': forgetful(401) },

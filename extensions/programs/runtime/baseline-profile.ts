@@ -58,7 +58,7 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramP
   }
   return {
     ...(profile ?? profileOfRun(spec, view, senders)),
-    ...(probe !== null && { promptKinds: probe.promptKinds(view) }),
+    ...(probe !== null && { promptKinds: probe.promptKinds(view), servedKinds: [...probe.served] }),
   };
 }
 

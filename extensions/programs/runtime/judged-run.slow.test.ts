@@ -97,12 +97,7 @@ describe.each([
 });
 
 it.each([
-  [
-    'faulty code',
-    'undefined.name',
-    {},
-    /has failed: the server errors of GET http:..app. from .*TypeError.*\n.*tolerate/,
-  ],
+  ['faulty code', 'undefined.name', {}, /has failed: the server errors from .*TypeError.*\n.*tolerate/],
   ['tolerated code', 'undefined.name', { tolerate: ['Cannot read'] }, /^true$/],
   ['an error that is thrown on purpose', "throw new Error('no stock')", {}, /^true$/],
   ['a missing command', "spawnSync('git', ['describe']).stdout.toString()", {}, /^false$/],

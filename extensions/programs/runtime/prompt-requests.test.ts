@@ -33,7 +33,8 @@ async function profileWith(properties: SystemParts['properties']) {
 }
 
 it('finds the calls that never wait for another one, without changing the rest of the profile', async () => {
-  const { promptKinds = [], ...rest } = await profileWith([answersInTheEnd()]);
+  const { promptKinds = [], servedKinds = [], ...rest } = await profileWith([answersInTheEnd()]);
   expect(promptKinds.toSorted()).toEqual(['release()', 'work()']);
+  expect(servedKinds.toSorted()).toEqual(['acquire()', 'poll()', 'release()', 'work()']);
   expect(rest).toEqual(await profileWith([always('it holds', () => true)]));
 });

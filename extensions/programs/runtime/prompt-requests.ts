@@ -27,8 +27,9 @@ export class PromptnessProbe {
   readonly requests: readonly TimedRequest[];
   /** The length of the recovery that these requests need, and the last of the run's own. */
   readonly recovery: Micros;
+  /** The kinds that have succeeded. */
+  readonly served = new Set<string>();
   private readonly open = new Set<Operation>();
-  private readonly served = new Set<string>();
   private readonly waiting = new Set<string>();
   private maxEvents = Infinity;
 

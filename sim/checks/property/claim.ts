@@ -39,7 +39,9 @@ export interface Claim extends Omit<Finding, 'subjects'> {
   /** In a campaign: the number of runs that have it, and the seed that shows it. */
   readonly runs?: number;
   readonly firstSeed?: number | string;
-  /** The id of a property that it leaves undecided. */
+  /** In a campaign: the seeds of those runs, if it is a failure or a suspicion. One run can have several of these. */
+  readonly seeds?: readonly (number | string)[];
+  /** The id of a property that it leaves undecided, or violates if it is a failure. */
   readonly property?: string;
   /** Set if it becomes a failure when a variant of its run confirms it. */
   readonly suspicion?: Suspicion;
@@ -48,8 +50,13 @@ export interface Claim extends Omit<Finding, 'subjects'> {
 /** Something that looks like a failure, but that a correct system can do too. The `kind` names the run that tells. */
 export type Suspicion =
   /** It is confirmed if that run has never {@link seen} the claim's subject, and `contrary` at `since` or later. */
-  | { readonly kind: 'without-faults'; readonly contrary: string; readonly since: Micros }
-  /** It is confirmed if the run violates the claim's property with this cause when it may wait for a recovery. */
+  | {
+      readonly kind: 'without-faults';
+      readonly contrary: string;
+      readonly since: Micros;
+      readonly cause?: string;
+    }
+  /** It is confirmed if the run violates the claim's property with this cause when it may wait for a recovery. A suspicion of that run with this `cause` replaces it. */
   | { readonly kind: 'prolonged'; readonly cause: string };
 
 /** The kind of the claims of this file. Their key is their subject, which must be the same in every run. */
@@ -163,5 +170,14 @@ function withClaim(alike: Claim[], next: Claim): Claim[] {
 
 function combined(first: Claim, next: Claim): Claim {
   const shown = (next.times ?? 0) > (first.times ?? 0) ? next : first;
-  return next.runs === undefined ? shown : { ...shown, runs: (first.runs ?? 0) + next.runs };
+  const seeds = next.seeds && { seeds: [...(first.seeds ?? []), ...next.seeds] };
+  return next.runs === undefined ? shown : { ...shown, runs: (first.runs ?? 0) + next.runs, ...seeds };
+}
+
+/** Counts the runs of a campaign that have any of these claims. For claims without `seeds`, that is a lower bound. */
+export function runsWith(claims: readonly Claim[]): number {
+  return Math.max(
+    new Set(claims.flatMap(({ seeds = [] }) => seeds)).size,
+    ...claims.map(({ runs = 1 }) => runs),
+  );
 }

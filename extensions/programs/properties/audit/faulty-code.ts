@@ -9,7 +9,7 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isEngineError, isTolerated, parseLoggedError } from '../../runtime/tolerated-errors.ts';
 import { Lacks } from '../caught-refusals.ts';
 import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
-import { kindOf, trackOperations } from '../ready-made/operations.ts';
+import { trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 
 const INTERNAL_SERVER_ERROR = 500;
@@ -32,10 +32,10 @@ export class FaultyCode implements Monitor<ProcessTypes> {
   }
 
   /** Checks a response that has just arrived. */
-  check(sent: Pick<Operation, 'request' | 'requestedAt'>, status: number | undefined): void {
+  check(sent: Pick<Operation, 'requestedAt'>, status: number | undefined): void {
     const { last } = this;
     if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < sent.requestedAt) return;
-    const subject = `the server errors of ${kindOf(sent.request)} from ${last.place} (${normalizeMessage(last.message)})`;
+    const subject = `the server errors from ${last.place} (${normalizeMessage(last.message)})`;
     const remedy = "Fix it, or name the error in the program's option tolerate.";
     const [lacks] = this.parts;
     this.claims.push(
@@ -64,7 +64,9 @@ export const faultyCodeAudit: Audit = ({ view, claim }) => {
       faulty.check(operation, (Object(operation.response) as HttpResponse).status);
     }),
     onResult({ properties }) {
-      if (properties.some(({ id }) => id === NO_SERVER_ERRORS)) for (const each of faulty.claims) claim(each);
+      if (!properties.some(({ id }) => id === NO_SERVER_ERRORS)) return;
+      for (const each of faulty.claims)
+        claim(each.severity === 'failure' ? { ...each, property: NO_SERVER_ERRORS } : each);
     },
   };
 };

@@ -30,17 +30,22 @@ const MIN_LASTING = 3;
 const SINCE_A_FAULT = 'which first came after a fault, and lasted to the end of the run';
 
 /**
- * Suspects each status that has replaced the success of one kind of request for good, unless the workload causes it by itself
+ * Suspects each status that one kind of request gets for good since a fault, unless the workload causes it by itself
  * in any run. Also records when each status was last seen. `responses` are those to that kind, oldest first.
+ *
+ * `hasLostStep` says that some kind of request was not served in the end. It may be the one that creates what this kind needs.
  */
-export function lastingRefusals(responses: readonly Completed[]): readonly Claim[] {
+export function lastingRefusals(responses: readonly Completed[], hasLostStep: boolean): readonly Claim[] {
   const alike = responses.map(withFailureInBody);
   const kind = kindOf(alike[0]?.request);
   const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
   statuses.delete(TOO_MANY_REQUESTS);
+  const lacksSuccess = !hasLostStep && !alike.some(hasSuccessStatus);
   const suspicions = [...statuses].flatMap((status) => {
     const isLoss = [...DENIALS, NOT_FOUND].includes(status);
-    const cause = isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status);
+    const cause =
+      (isLoss ? causeOfLoss(alike, status) : causeOfRefusal(alike, status)) ??
+      (lacksSuccess && endsSinceFault(alike, status) ? 'fault' : null);
     if (cause !== 'fault') return cause === null ? [] : met(outcomeName(status, kind));
     const damage = isLoss
       ? 'destroyed a key, a session or data'
@@ -60,6 +65,7 @@ export function lastingRefusals(responses: readonly Completed[]): readonly Claim
 /** Like {@link lastingRefusals}, for a system whose option `isServed` has declared which responses are successes. */
 export function lastingUnserved(
   alike: readonly Completed[],
+  hasLostStep: boolean,
   isServed: (response: unknown) => unknown,
 ): readonly Claim[] {
   const kind = kindOf(alike[0]?.request);
@@ -71,8 +77,8 @@ export function lastingUnserved(
     .reverse();
   const final = alike.slice(alike.findLastIndex(isSuccess) + 1);
   const [first, last] = [final[0], final.at(-1)];
-  if (first === undefined || last === undefined || final.length < MIN_LASTING || first === alike[0])
-    return outcomes;
+  if (first === undefined || last === undefined || final.length < MIN_LASTING) return outcomes;
+  if (first === alike[0] && (first.precedesFaults || hasLostStep)) return outcomes;
   const reason = 'which were not served according to isServed to the end of the run';
   const claim = failure(refusals, reason, `The last one: ${formatOperation(last)}`);
   const suspicion = { kind: 'without-faults', contrary: successes, since: first.requestedAt } as const;
@@ -113,11 +119,19 @@ function hasSuccessStatus({ status = 0 }: Completed): boolean {
   return status < 400;
 }
 
+function endsWith(alike: readonly Completed[], status: number): boolean {
+  return alike.length >= MIN_LASTING && alike.slice(-MIN_LASTING).every((each) => each.status === status);
+}
+
+function endsSinceFault(alike: readonly Completed[], status: number): boolean {
+  return endsWith(alike, status) && !alike.some((each) => each.precedesFaults && each.status === status);
+}
+
 /** A correct service hardly ever forgets its client or its data, so only the time before all faults shows that it is meant to. */
 function causeOfLoss(alike: readonly Completed[], status: number): Cause {
   if (alike.some((each) => each.precedesFaults && each.status === status)) return 'workload';
+  if (!endsWith(alike, status)) return null;
   const final = alike.slice(-MIN_LASTING);
-  if (final.length < MIN_LASTING || final.some((each) => each.status !== status)) return null;
   // Requests of one kind can ask for different resources, of which some have never existed.
   const before =
     status === NOT_FOUND ? alike.filter((each) => final.map(urlOf).includes(urlOf(each))) : alike;

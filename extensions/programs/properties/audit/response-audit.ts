@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, formatDuration } from '../../../../sim/index.ts';
-import { failure, gap, warning } from '../../../../sim/checks/property/claim.ts';
+import { failure, gap, seen, warning } from '../../../../sim/checks/property/claim.ts';
 import type { Audit, AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
@@ -8,8 +8,8 @@ import { isEngineError } from '../../runtime/tolerated-errors.ts';
 import { Lacks } from '../caught-refusals.ts';
 import { UndisturbedTime } from '../undisturbed-time.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
-import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
-import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
+import { formatOperation, hasSucceeded, kindOf, trackOperations } from '../ready-made/operations.ts';
+import { ANSWERS_IN_THE_END, isServed, serviceOf } from '../responses.ts';
 import { DENIALS, TOO_MANY_REQUESTS, lastingRefusals, lastingUnserved } from './lasting-refusals.ts';
 import type { Completed } from './lasting-refusals.ts';
 
@@ -39,11 +39,23 @@ export const responseAudit: Audit = (run) => {
       if (!properties.some(({ id }) => id === ANSWERS_IN_THE_END)) return;
       // That property accepts every status below 500, even one that has replaced a success for good after a fault.
       const { isServed: stated } = definition;
+      const hasLostStep = lastByKind(completed)
+        .values()
+        .some(({ response }) => isServed(response) === false);
       for (const alike of Map.groupBy(completed.filter(isPlain), ({ request }) => kindOf(request)).values())
-        for (const each of stated ? lastingUnserved(alike, stated) : lastingRefusals(alike)) claim(each);
+        for (const each of stated
+          ? lastingUnserved(alike, hasLostStep, stated)
+          : lastingRefusals(alike, hasLostStep))
+          claim(each);
+      for (const [kind, last] of lastByKind(completed.filter(hasSucceeded)))
+        claim(seen(serviceOf(kind), last.requestedAt));
     },
   };
 };
+
+function lastByKind(completed: readonly Completed[]): ReadonlyMap<string, Completed> {
+  return new Map(completed.map((each) => [kindOf(each.request), each]));
+}
 
 /** Whether a request is meant to succeed, and has got neither an error nor a status of 500 or more. */
 function isPlain({ request, response }: Completed): boolean {

@@ -74,7 +74,13 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
     recovery: quiet.recovery + REQUEST_WINDOW,
     shortRecovery: quiet.shortRecovery,
     monitor: (view, report, _selected, profile) =>
-      new AnswersMonitor(view, report, { quiet, at, mayWait, promptKinds: profile?.promptKinds ?? [] }),
+      new AnswersMonitor(view, report, {
+        quiet,
+        at,
+        mayWait,
+        promptKinds: profile?.promptKinds ?? [],
+        servedKinds: profile?.servedKinds ?? [],
+      }),
   };
 }
 

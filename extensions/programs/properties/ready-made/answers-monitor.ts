@@ -8,7 +8,6 @@ import type {
   NodeIndex,
   ProcessTypes,
   Reporter,
-  ViolationDetail,
   WorldView,
 } from '../../../../sim/index.ts';
 import { TIMEOUT_MAX_MS } from '../../node/timers/timers.ts';
@@ -22,19 +21,17 @@ import { StrandedRequests } from '../recovery/stranded-requests.ts';
 import { ANSWERS_IN_THE_END, isServed, responseKind } from '../responses.ts';
 import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
 import {
-  causeAt,
-  eventsOf,
   formatOperation,
   formatOperationRequest,
   hangs,
   hasResponse,
   hasSucceeded,
   kindOf,
-  timeoutHint,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { declareWaits, isMeantToWait } from '../declared-waits.ts';
+import { earlyOutage, violationOf } from './request-failures.ts';
 import { ListedRequests } from './listed-requests.ts';
 import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
@@ -97,6 +94,8 @@ interface AnswersSettings {
   readonly mayWait: readonly string[];
   /** The kinds of request that never wait for another one without faults. */
   readonly promptKinds: readonly string[];
+  /** The kinds of request that succeed without faults. */
+  readonly servedKinds: readonly string[];
 }
 
 /**
@@ -121,6 +120,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly open = new Set<Operation>();
   /** The last successful operation of each kind. */
   private readonly served = new Map<string, Operation>();
+  /** The kinds that succeed in the system's run without faults, apart from calls that this run has refused before any fault. */
+  private readonly servable: Set<string>;
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
   private readonly listed: ListedRequests;
@@ -154,10 +155,11 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   constructor(
     view: WorldView<ProcessTypes>,
     report: Reporter,
-    { quiet, at, mayWait, promptKinds }: AnswersSettings,
+    { quiet, at, mayWait, promptKinds, servedKinds }: AnswersSettings,
   ) {
     this.view = view;
     this.report = report;
+    this.servable = new Set(servedKinds);
     declareWaits(view, mayWait);
     this.stranded = new StrandedRequests(view, report, promptKinds);
     this.listed = new ListedRequests(view, report);
@@ -303,6 +305,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
         });
       this.exceedsLimit ||= !this.hasFault && isThrottled(operation);
       if (!isFinal) this.listed.record(key, operation);
+      if (!this.hasFault && !isFetch(request) && !hasSucceeded(operation)) this.servable.delete(kind);
       if (!hasSucceeded(operation)) return;
       this.served.set(kind, operation);
       if (!isFinal) this.progressAt = this.view.now;
@@ -339,7 +342,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     if (!this.wait.isWaiting) {
       this.isOverdue =
         failure !== null && this.wasCatchingUp === false && view.now - this.progressAt >= PROGRESS_WINDOW;
-      const adopted = this.listed.conclude(this.final, this.served);
+      const adopted = this.listed.conclude(this.final, this.served, (kind) => this.shouldSucceed(kind));
       const checks = this.open.size + this.comparable().length;
       this.report.exercise(ANSWERS_IN_THE_END, Math.max(checks, adopted.checks));
       failure ??= adopted.hasFailures ? this.failing() : null;
@@ -404,12 +407,17 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     ];
   }
 
-  /** Returns the final requests of each node and kind, if that kind has ever succeeded. */
+  /** Whether a kind has ever succeeded, or might have without the faults. */
+  private shouldSucceed(kind: string): boolean {
+    return this.served.has(kind) || (this.hasFault && this.servable.has(kind));
+  }
+
+  /** Returns the final requests of each node and kind, if that kind should succeed. */
   private comparable() {
     return [...this.final.values()].flatMap((tries) => {
       const last = tries.findLast(hasResponse) ?? tries.at(-1);
-      const earlier = last && this.served.get(kindOf(last.request));
-      return last === undefined || earlier === undefined ? [] : { tries, last, earlier };
+      if (last === undefined || !this.shouldSucceed(kindOf(last.request))) return [];
+      return { tries, last, earlier: this.served.get(kindOf(last.request)) };
     });
   }
 
@@ -433,13 +441,18 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       node: last.node,
       forbidsJump: hangs(this.view, last),
       setAside: () => this.setAside(last),
+      ...(earlier === undefined && {
+        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last)),
+      }),
       violation: (waited) =>
         violationOf(
           this.view,
-          'A request that succeeded before no longer succeeds.',
-          `${formatOperationRequest(last)} is served as before, after ${waited} without faults`,
+          earlier
+            ? 'A request that succeeded before no longer succeeds.'
+            : 'A request has not succeeded since a fault.',
+          `${formatOperationRequest(last)} is served${earlier ? ' as before' : ''}, after ${waited} without faults`,
           last,
-          earlier,
+          ...(earlier ? [earlier] : []),
         ),
       retry: () => {
         // Only a request that hangs behind silence, and so cannot be woken by these, does not hold them back.
@@ -467,23 +480,4 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     }
     return null;
   }
-}
-
-function violationOf(
-  view: WorldView<ProcessTypes>,
-  message: string,
-  expected: string,
-  failed: Operation,
-  ...others: readonly Operation[]
-): ViolationDetail {
-  const remedy = timeoutHint(view, failed);
-  return {
-    node: failed.node,
-    message,
-    cause: causeAt(failed),
-    expected,
-    seen: formatOperation(failed),
-    evidence: eventsOf(...others, failed),
-    ...(remedy !== null && { remedy }),
-  };
 }

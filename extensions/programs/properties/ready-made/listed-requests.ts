@@ -35,10 +35,12 @@ export class ListedRequests implements Monitor<ProcessTypes> {
   /**
    * Adds to `final` each last request that has failed, so that it is repeated. A run that cannot repeat it only suspects an
    * outage. `served` has the last success of each kind, which is a check only if it came after the last fault.
+   * `shouldSucceed` says of a kind whether its failure is suspect.
    */
   conclude(
     final: Map<string, Operation[]>,
     served: ReadonlyMap<string, Operation>,
+    shouldSucceed: (kind: string) => boolean,
   ): { readonly checks: number; readonly hasFailures: boolean } {
     const { view, report } = this;
     const successes = final.size > 0 ? [] : [...served.values()];
@@ -46,7 +48,7 @@ export class ListedRequests implements Monitor<ProcessTypes> {
       ([key, last]) =>
         !final.has(key) &&
         !hasSucceeded(last) &&
-        served.has(kindOf(last.request)) &&
+        shouldSucceed(kindOf(last.request)) &&
         !isBehindSilence(view, last.node),
     );
     this.latest.clear();

@@ -67,6 +67,8 @@ export interface Outstanding {
   readonly retry?: () => void;
   /** Makes the property overlook it, because it is an accepted failure. A new wait then begins for whatever else is outstanding. */
   readonly setAside?: () => void;
+  /** Set if only another run can show that it is a failure. It then replaces the violation, and `setAside` follows. */
+  readonly suspect?: () => void;
 }
 
 /** A property whose verdict a {@link RecoveryWait} decides. */
@@ -194,6 +196,7 @@ export class RecoveryWait {
     const silence = outstanding && silenceBehind(view, () => outstanding.violation(this.waited), isOutage);
     this.checkAt = Infinity;
     this.awaitsSilence = false;
+    const hasRecovered = !this.hasSetAside;
     this.hasSetAside = false;
     if (outstanding === null) {
       const when = this.hasJumped
@@ -202,7 +205,7 @@ export class RecoveryWait {
       const text = `${id} held only ${when}; before that: ${this.overdue}`;
       if (this.overdue !== null) report.claim?.({ kind: SLOW_RECOVERY, key: id, text });
       const remedy = 'If the system may take that long, give the property the option recoversWithin.';
-      if (this.hasJumped && this.jumps.total > MAX_PLAUSIBLE_LEASE)
+      if (hasRecovered && this.jumps.total > MAX_PLAUSIBLE_LEASE)
         report.claim?.(
           missed(
             `the recovery for ${id}`,
@@ -235,12 +238,15 @@ export class RecoveryWait {
     if (this.hasSetAside as boolean) this.check();
   }
 
-  private violate({ setAside }: Outstanding, violation: ViolationDetail): void {
+  private violate({ setAside, suspect }: Outstanding, violation: ViolationDetail): void {
     const onAccepted = (): void => {
       setAside?.();
       this.hasSetAside = true;
     };
-    this.report.violate(this.property.id, { ...violation, ...(setAside && { onAccepted }) });
+    if (suspect === undefined)
+      return this.report.violate(this.property.id, { ...violation, ...(setAside && { onAccepted }) });
+    suspect();
+    onAccepted();
   }
 
   private waitFor(outstanding: Outstanding): void {
