@@ -51,6 +51,16 @@ const lossy = { 'context.profile.network.loss': 0.5 };
 const EXEMPT = [lossy, rival(3), { role: 'follower' }, { 'ctrl1.state': undefined }, { isolated: [1, 2] }];
 const recorded = { 'ctrl1.state.raft.replica.machine.bound.3.incarnation': 4 };
 
+/** A leader that has committed the record of this incarnation, and has not applied it. */
+const unapplied = (incarnation: number): Patch => ({
+  'ctrl1.state.raft.commit': LEADING.durable.log.baseIndex + 1,
+  'ctrl1.state.raft.replica.applied': LEADING.durable.log.baseIndex,
+  'ctrl1.state.raft.durable.log.length': 1,
+  'ctrl1.state.raft.durable.log.entries': [
+    { kind: 'command', command: { kind: 'bound', node: 3, incarnation } },
+  ],
+});
+
 /** A leader that can send two entries in a round trip, and has this many uncommitted ones. */
 const backlog = (entries: number): Patch => ({
   'ctrl1.state.raft.fixed.options.maxAppendEntries': 2,
@@ -73,12 +83,18 @@ testCases(
       { ...rival(3), 'ctrl2.state.raft.role.kind': 'follower' },
     ],
     ['at 6000000:', { electedAt: 2 * SECOND }],
-    ['without being recorded', { isBound: true }, { isBound: true, ...backlog(10) }],
+    [
+      'without being recorded',
+      { isBound: true },
+      { isBound: true, ...backlog(10) },
+      { isBound: true, ...unapplied(3) },
+    ],
     [
       SILENT,
       ...EXEMPT,
       { 'members.3.incarnation': 5 },
       { isBound: true, ...recorded },
+      { isBound: true, ...unapplied(4) },
       { isBound: true, isolated: [3] },
       { isBound: true, ...backlog(11) },
       { isBound: true, 'members.3.suffrage': 'voter' },

@@ -8,7 +8,7 @@ import type { Member, MemberState, NodeDisk, NodeState, Payload } from '../clust
 import type { Wait } from '../time/waits.ts';
 import { joinStateOf } from '../tracking/disk-state.ts';
 import { Leaders, currentLeader } from '../tracking/leaders.ts';
-import { lastIndexOf } from '../tracking/log-reading.ts';
+import { entryOf, lastIndexOf } from '../tracking/log-reading.ts';
 import { CommittedMembers, memberKey } from './committed-members.ts';
 
 /** The number of round trips that the deadlines allow for. */
@@ -124,7 +124,7 @@ export class JoinCompletion extends Checker {
       const state = leader < 0 ? undefined : asController(view.state(leader));
       const bound = this.members.isBound(cluster, node, incarnation);
       const member = this.members.of(cluster).find((each) => each.id === node);
-      const recorded = state?.raft.replica.machine.bound[node]?.incarnation === incarnation;
+      const recorded = state !== undefined && isRecorded(state.raft, node, incarnation);
       // A voter needs no record: it could not have caught up without being bound.
       if (member?.incarnation !== incarnation || (bound && (recorded || member.suffrage === 'voter')))
         return this.report.exercise('join-settles');
@@ -170,6 +170,16 @@ export class JoinCompletion extends Checker {
     const works = (node: number): boolean => this.connectivity.heldSince('works', leader, node, from);
     return isMajority(this.view, this.members.of(cluster), works);
   }
+}
+
+/** Returns whether a leader has committed the record that a member is bound. It may be far behind with applying entries. */
+function isRecorded({ durable, commit, replica }: MemberState, node: number, incarnation: number): boolean {
+  for (let index = commit; index > replica.applied; index -= 1) {
+    const entry = entryOf(durable.log, index);
+    if (entry?.kind === 'command' && entry.command.kind === 'bound' && entry.command.node === node)
+      return entry.command.incarnation === incarnation;
+  }
+  return replica.machine.bound[node]?.incarnation === incarnation;
 }
 
 /** Returns whether a leader's settings can delay a new entry behind its uncommitted ones for longer than the deadlines allow for. */
