@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CAPABILITY, encodeLogin, withDatabase, withoutPassword } from './protocol.ts';
+import { CAPABILITY, databaseOf, encodeLogin, withDatabase, withoutPassword } from './protocol.ts';
 
 it('replaces the database of a login, and nothing else', async () => {
   const head = encodeLogin('', CAPABILITY.withDatabase).subarray(4, 36);
@@ -15,6 +15,7 @@ it('replaces the database of a login, and nothing else', async () => {
           Buffer.from(`${name}\0plugin\0`),
         ]);
       expect(withDatabase(request(database), 'shop')).toEqual(request('shop'));
+      expect(databaseOf(request(database))).toBe(database);
     }),
     { seed: 1 },
   );

@@ -56,17 +56,28 @@ export function encodeLogin(user: string, capabilities: number): Buffer {
   return encodePacket({ sequence: 1, body: Buffer.concat([request, Buffer.from(`${user}\0\0${method}`)]) });
 }
 
-/**
- * Replaces the database name, if any, in the body of a login request. A malformed body is returned unchanged.
- */
-export function withDatabase(body: Buffer, database: string): Buffer {
-  if (body.length <= LOGIN_HEADER_BYTES || (body.readUInt32LE() & CAPABILITY.withDatabase) === 0) return body;
+/** The position of the database name in the body of a login request; null if it has none, or is malformed. */
+function databaseRange(body: Buffer): readonly [start: number, end: number] | null {
+  if (body.length <= LOGIN_HEADER_BYTES || (body.readUInt32LE() & CAPABILITY.withDatabase) === 0) return null;
   const afterUser = body.indexOf(0, LOGIN_HEADER_BYTES) + 1;
   // One length byte, then the response to the password challenge.
   const start = afterUser + 1 + (body[afterUser] ?? 0);
   const end = body.indexOf(0, start);
-  if (afterUser === 0 || end < 0) return body;
-  return Buffer.concat([body.subarray(0, start), Buffer.from(database), body.subarray(end)]);
+  return afterUser === 0 || end < 0 ? null : [start, end];
+}
+
+/** The database name in the body of a login request; empty if it has none. */
+export function databaseOf(body: Buffer): string {
+  return body.toString('utf8', ...(databaseRange(body) ?? [0, 0]));
+}
+
+/**
+ * Replaces the database name, if any, in the body of a login request. A malformed body is returned unchanged.
+ */
+export function withDatabase(body: Buffer, database: string): Buffer {
+  const range = databaseRange(body);
+  if (range === null) return body;
+  return Buffer.concat([body.subarray(0, range[0]), Buffer.from(database), body.subarray(range[1])]);
 }
 
 /**

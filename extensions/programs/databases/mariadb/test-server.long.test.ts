@@ -50,6 +50,7 @@ it('accepts any password and database name, and takes snapshots that can be rest
     ),
   );
   const contents = (await server.snapshot(readerOf))();
+  expect(contents.database).toBe('shop_test');
   expect(JSON.parse(contents.tables['it`s'] ?? '')).toEqual([
     { id: '9007199254740993', name: "é'\\", bytes: { hex: '00FF' }, flags: { hex: '0101' } },
     { id: '2', name: null, bytes: null, flags: null },

@@ -15,6 +15,7 @@ import { BULK_WORK } from '../shared/deadline.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findInstallation } from './installation.ts';
 import {
+  databaseOf,
   encodeLogin,
   encodePacket,
   encodeQuery,
@@ -42,6 +43,8 @@ export class MariadbTestServer implements TestServer {
   private readonly supervisor: ServerSupervisor;
   private readonly socket: string;
   private readonly database: string;
+  /** The database that a client has last named in its login. */
+  private named = '';
   /** Caches the schema's SQL, keyed by the result of {@link COLUMNS}. */
   private readonly schemas = new Map<string, string>();
   private contents: DatabaseContents | undefined;
@@ -67,6 +70,7 @@ export class MariadbTestServer implements TestServer {
       unread = Buffer.concat([unread, data]);
       const [first] = parsePackets(unread).packets;
       if (first === undefined) return;
+      this.named = databaseOf(first.body) || this.named;
       backend.write(encodePacket({ ...first, body: withDatabase(first.body, this.database) }));
       backend.write(unread.subarray(encodePacket(first).length));
       client.off('data', readLogin).pipe(backend);
@@ -127,6 +131,6 @@ export class MariadbTestServer implements TestServer {
         schema += `${String((await send(encodeQuery(`show create table ${quoteIdentifier(table)}`)))[0]?.['Create Table'])};\n`;
       this.schemas.set(catalog, schema);
     }
-    return { kind, database, schema, ...data };
+    return { kind, database: this.named || database, schema, ...data };
   }
 }
