@@ -8,6 +8,7 @@ it("keeps what the tests have set, with the system's addresses", () => {
     JWT_SECRET: 'test',
     PORT: '0',
     JEST_WORKER_ID: '1',
+    FORCE_TTY: '',
     npm_command: 'test',
     DATABASE_URL: 'postgres://localhost/test',
     DB_NAME: 'test',
