@@ -23,6 +23,10 @@ const APP = `
   });
   app.use(({ headers: { authorization = '' } }, response, next) =>
     authorization === 'Token ' + sign(authorization.slice(6).split('.')[0]) ? next() : response.sendStatus(401));
+  const userOf = ({ authorization }) => parseInt(authorization.slice(6));
+  app.put('/password', async ({ body, headers }, response) =>
+    response.json(await first('update users set hash = $1 where id = $2 returning id', [hash(body.password), userOf(headers)])));
+  app.get('/audit', ({ headers }, response) => response.sendStatus(userOf(headers) === 2 ? 200 : 403));
   app.post('/notes', async ({ body }, response) =>
     response.status(201).json({ note: await first('insert into notes (slug, topic_id) values ($1, $2) returning id', [body.slug, body.topicId]) }));
   app.get('/notes/:id', async ({ params }, response) => {
@@ -47,21 +51,56 @@ const TESTS = `
   const server = app.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const headers = { 'content-type': 'application/json' };
-  const send = async (path, json) => {
-    const options = json && { method: 'POST', body: JSON.stringify(json) };
+  const send = async (path, json, method = 'POST') => {
+    const options = json && { method, body: JSON.stringify(json) };
     const response = await fetch('http://127.0.0.1:' + server.address().port + path, { headers, ...options });
     assert.ok(response.ok, path);
-    return response.json();
+    return response.json().catch(() => null);
   };
   const user = { email: 'ann@example.com', password: 'Zr8vB3nQ5wT1' };
   await send('/users', user);
   headers.authorization = 'Token ' + (await send('/login', user)).session.jwt;
   const { note } = await send('/notes', { slug: 'milk', topicId: 1 });
   await send('/notes/' + note.id);
+  await send('/password', { password: 'Hs4dK7pW2xY9' }, 'PUT');
+  const auditor = { ...user, email: 'bob@example.com' };
+  await send('/users', auditor);
+  headers.authorization = 'Token ' + (await send('/login', auditor)).session.jwt;
+  await send('/audit');
   server.close().closeAllConnections();
   await pool.end();`;
 
-function projectWith(tests: string) {
+/** Its users are in memory, so a system begins without them. No constraint shows that their names are unique. */
+const MEMORY_APP = `
+  import express from 'express';
+
+  export const links = new Set();
+  const users = [];
+  export const app = express().use(express.json());
+  app.post('/register', ({ body: { name, email } }, response) => {
+    if (users.some((user) => user.name === name || user.email === email)) return response.sendStatus(409);
+    users.push({ name, email });
+    response.json({ user: { name, email } });
+  });
+  app.post('/login', ({ body }, response) =>
+    users.some(({ email }) => email === body.email) ? response.json({ token: btoa(body.email) }) : response.sendStatus(401));
+  app.post('/notes', ({ headers }, response) =>
+    response.status(users.some(({ email }) => headers.authorization === 'Bearer ' + btoa(email)) ? 201 : 401).json({}));
+  app.get('/links/:name', ({ params }, response) => response.status(links.has(params.name) ? 200 : 404).json({}));`;
+
+const MEMORY_TESTS = `
+  const { app, links } = await import('./app.js');
+  ${TESTS.slice(TESTS.indexOf('const server'), TESTS.indexOf('const user'))}
+  import assert from 'node:assert';
+  import { once } from 'node:events';
+  await send('/register', { name: 'ann', email: 'ann@example.com' });
+  headers.authorization = 'Bearer ' + (await send('/login', { email: 'ann@example.com' })).token;
+  await send('/notes', {});
+  links.add('hello');
+  await send('/links/hello');
+  server.close().closeAllConnections();`;
+
+function projectWith(tests: string, files = {}) {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   const pathOf = (file: string): string => join(sandbox.directory, file);
@@ -73,6 +112,7 @@ function projectWith(tests: string) {
     'app.js': APP,
     'server.js': "(await import('./app.js')).app.listen(4100);",
     'test.js': tests,
+    ...files,
   }))
     writeFileSync(pathOf(file), text);
   const init = (): Promise<number> =>
@@ -80,7 +120,7 @@ function projectWith(tests: string) {
   return { sandbox, pathOf, init };
 }
 
-it('writes a system from a run of the tests, whose first seed logs in and writes rows', async () => {
+it('writes a system from a run of the tests, without the requests that lock out or reject its client', async () => {
   const { sandbox, pathOf, init } = projectWith(TESTS);
   expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
   expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
@@ -90,6 +130,36 @@ it('writes a system from a run of the tests, whose first seed logs in and writes
   const text = committed.map((file) => readFileSync(pathOf(`lockstep/${file}`), 'utf8')).join('');
   expect(text).toContain('http://service:4100/notes/{notes.note.id}');
   expect(text).not.toMatch(/x7Kq92LmPz41|Zr8vB3nQ5wT1/);
+  expect(text).not.toMatch(/4100\/(?:password|audit)/);
+  const output = sandbox.stdout + sandbox.stderr;
+  expect(output).toContain('PUT /password is left out. After it, the login of the client gets 401.');
+  expect(output).toContain('GET /audit is left out. It gets 403 (Forbidden). The tests sent it with other');
+  expect(readFileSync(pathOf('reports/out/.gitignore'), 'utf8')).toBe('*\n');
+});
+
+it('signs up and logs in with linked requests if the system lacks the user of the tests', async () => {
+  const manifest = JSON.stringify({ type: 'module' });
+  const files = { 'app.js': MEMORY_APP, 'package.json': manifest, '.env.example': '' };
+  const { sandbox, pathOf, init } = projectWith(MEMORY_TESTS, files);
+  expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
+  expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
+  const text = readFileSync(pathOf('lockstep/system.ts'), 'utf8');
+  expect(text).toContain("json: { name: '{unique}', email: '{unique}@example.com' }, as: 'register'");
+  expect(text).toContain("json: { email: '{register.user.email}' }, as: 'login'");
+  expect(text).toContain("authorization: 'Bearer {login.token}'");
+  expect(text).toMatch(/\/\/ Left out.*GET \/links\/hello/);
+  expect(sandbox.stdout + sandbox.stderr).toContain(
+    'It gets 404 ({}). It may need data that the tests have put',
+  );
+});
+
+it("quotes the database's error if the tests need tables that nothing has created", async () => {
+  const { sandbox, init } = projectWith("await (await import('./app.js')).pool.query('delete from users');");
+  expect(await init()).toBe(2);
+  expect(sandbox.stderr).toContain(
+    'database began empty, and the tests failed with: relation "users" does not exist',
+  );
+  expect(sandbox.stderr).toContain('into schema.sql');
 });
 
 it('leaves no system if the tests make no request, so that the next attempt records them again', async () => {

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { CommandHost } from '../../../cli/command-host.ts';
 import { showRun } from '../../../cli/commands/run/show-run.ts';
 import { EXIT, exitCodeOfVerdict } from '../../../cli/exit-code.ts';
@@ -11,6 +13,7 @@ import { DEFAULT_OUT } from '../../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { runSeed } from '../../../runner/seed/run-seed.ts';
 import type { SeedResult } from '../../../runner/seed/run-seed.ts';
+import { ignoreFolderOf } from '../record/recording-file.ts';
 import { setUpFromTests, setUpService } from '../setup/set-up-service.ts';
 
 /**
@@ -27,6 +30,8 @@ export async function initService(
   const { systemFile, guess, port } = await (tests.length === 0
     ? setUpService(host)
     : setUpFromTests(tests, host));
+  const ignoreFile = resolve(host.directory, DEFAULT_OUT, '.gitignore');
+  if (guess !== null && !existsSync(ignoreFile)) ignoreFolderOf(ignoreFile);
   const run = tests.length === 0 ? null : await firstSeed(`./${systemFile}`, host, backend);
   if (show.json)
     show.document({

@@ -6,7 +6,7 @@ import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError } from '../../programs/api/project.ts';
 import type { ProgramCall } from '../../programs/api/project.ts';
 import { explainViewErrors, inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
-import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
+import type { DatabaseContents, Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
 import { formatCount } from '../../../reports/index.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
@@ -34,20 +34,22 @@ const MAX_IDLE_AFTER_SUMMARY_MS = 3000;
 const SUMMARY =
   /did not exit|^Ran all test suites|^\s*\d+ passing\b|^\s*Duration\s+[\d.]+m?s|\bduration_ms [\d.]+\s*$/m;
 const SUMMARY_CHARS = 600;
+/** Matches the errors of PostgreSQL and MariaDB for a table that is missing. */
+const NO_TABLE = /relation \\?"[^"\n]+" does not exist|Table '[^'\n]+' doesn't exist/;
 
 type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
 
 /**
  * Runs a test command with temporary servers for the system's databases, and records the requests that it
  * makes. If the tests expect a running service, starts the system's first program. Writes the recording
- * beside the system. The tests get the system's variables, except for those named in `withheld`. With
- * `offersSchema`, it also writes the schema of a database that has begun without tables.
+ * beside the system. The tests get the system's variables, except for those named in `withheld`. Unless
+ * `isSetup` says that the system is only a guess, it also writes the schema of a database that has begun without tables.
  *
  * The tests may run more than once. If they record nothing and a connection was refused, they run again in
  * the same sandbox, with the service. If placeholders among the variables are `hiding` values of the tests'
  * own env files, the function calls itself with those names withheld, on new servers.
  *
- * @throws {CommandError} if no request was recorded
+ * @throws {CommandError} if no request was recorded, or if the tests of a set-up have failed for lack of tables
  */
 export async function recordTests(
   command: readonly string[],
@@ -55,8 +57,8 @@ export async function recordTests(
   host: Pick<Host, 'directory' | 'onInterrupt' | 'progress'>,
   {
     withheld = [],
-    offersSchema = true,
-  }: { readonly withheld?: readonly string[]; readonly offersSchema?: boolean } = {},
+    isSetup = false,
+  }: { readonly withheld?: readonly string[]; readonly isSetup?: boolean } = {},
 ): Promise<TestRecording> {
   const { directory } = host;
   const path = recordingPathOf(resolve(directory, loaded.path));
@@ -139,6 +141,19 @@ export async function recordTests(
             ? []
             : hidingPlaceholders(forTests, envFilesOf(service), files);
         if (hiding.length > 0 && !isInterrupted) return { hiding };
+        const bare = empty.find((node) => requests.every(({ after }) => !hasTables(after?.[node])));
+        const [noTable] = (hasFailed && NO_TABLE.exec(stripVTControlCharacters(log))) || [];
+        if (bare !== undefined && noTable !== undefined && !isInterrupted) {
+          const cause = `temporary database began empty, and the tests failed with: ${noTable}`;
+          if (isSetup)
+            throw new CommandError('usage', `the ${cause}`, {
+              notes: [
+                'Put the SQL that creates the tables into schema.sql, or add a script "migrate" to package.json. Then run the command again.',
+                `The whole output is in ${relativePath(directory, logPath)}.`,
+              ],
+            });
+          notes.push(`The ${cause}. Give the node ${bare} the option schema or migrate.`);
+        }
         if (requests.length === 0)
           throw new CommandError(
             'usage',
@@ -158,7 +173,7 @@ export async function recordTests(
             `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,
           );
         if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
-        for (const node of offersSchema ? empty : [])
+        for (const node of isSetup ? [] : empty)
           notes.push(...offerSchema(node, requests, loaded.path, directory));
         const ofTests = variablesSetByTests(
           collector.variables,
@@ -198,13 +213,17 @@ export async function recordTests(
     ]);
     return await recordTests(command, loaded, host, {
       withheld: [...withheld, ...result.hiding],
-      offersSchema,
+      isSetup,
     });
   } catch (error) {
     throw error instanceof ProgramError ? new CommandError('system', error.message, { cause: error }) : error;
   } finally {
     stopListening();
   }
+}
+
+function hasTables(contents: DatabaseContents | undefined): contents is DatabaseContents {
+  return Object.keys(contents?.tables ?? {}).length > 0;
 }
 
 function whyCutShort({ wasIdle, exitCode, failure }: SandboxResult, hasSummary: boolean): string | undefined {
@@ -298,8 +317,7 @@ function offerSchema(
 ): readonly string[] {
   const contents = requests.at(-1)?.after?.[node];
   const file = join(dirname(system), 'schema.sql');
-  if (contents === undefined || Object.keys(contents.tables).length === 0 || contents.schema === '')
-    return [];
+  if (!hasTables(contents) || contents.schema === '') return [];
   if (!existsSync(resolve(directory, file))) writeFileWhole(resolve(directory, file), contents.schema);
   return [
     `The node ${node} starts without tables. Unless the service creates them, give it schema: './schema.sql' (see ${file}).`,

@@ -5,7 +5,8 @@ import { SECOND, createWorld } from '../../../sim/index.ts';
 import type { DefinedSystem, NodeIndex } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
 
-const START_MICROS = 20 * SECOND;
+/** The time within which a service must listen. */
+export const START_MICROS = 20 * SECOND;
 const SHOWN_LINES = 12;
 
 /**

@@ -60,6 +60,8 @@ it('prefers a usable migration to a folder of SQL files, and that to a single fi
     missing: [],
   });
   expect(tablesOf({}, { 'db/init.sql': '' }).schema).toEqual(['db/init.sql']);
+  expect(tablesOf({}, { 'shop-schema.sql': '', 'shop-seed.sql': '' }).schema).toEqual(['shop-schema.sql']);
+  expect(tablesOf({}, { 'mysql-schema.sql': '', 'pg-schema.sql': '' }).schema).toEqual([]);
   expect(tablesOf({}).missing).toEqual([expect.stringContaining('No migrations')]);
 });
 

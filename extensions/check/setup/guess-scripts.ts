@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError, resolveStart } from '../../programs/api/project.ts';
@@ -33,19 +33,17 @@ const SQL_FOLDERS = [
   'migrations',
   'database/migrations',
 ];
-const SQL_FILES = [
-  'schema.sql',
-  'db/schema.sql',
-  'database/schema.sql',
-  'sql/schema.sql',
-  'init.sql',
-  'db/init.sql',
-];
+const SCHEMA_FOLDERS = ['', 'db/', 'database/', 'sql/'];
+/** The names of files that create the tables, the likeliest first. A name counts if only one file of its folder has it. */
+const SCHEMA_FILES = [/^schema\.sql$/, /^init\.sql$/, /[-_.]schema\.sql$/];
 
 const commandOf = (script: string): string => (script === 'start' ? 'npm start' : `npm run ${script}`);
 
 /** Whether a path from the project's folder is the output of a build. */
 export const isBuilt = (file: string): boolean => /^(?:dist|build|out)\//.test(file);
+
+/** Whether such a path is a source of the project, and neither a build nor a tool such as a watcher. */
+export const isSource = (file: string): boolean => !isBuilt(file) && !file.includes('node_modules/');
 
 /**
  * Finds the usual scripts that may start the service, and the first that leads to a Node program. Sources are
@@ -76,7 +74,8 @@ export function guessStart(
     }
   });
   const fromScripts = starts.filter(({ command }) => command.startsWith('npm'));
-  const best = fromScripts.find(({ file }) => !isBuilt(file)) ?? starts[0];
+  const [first] = starts;
+  const best = (isBuilt(first?.file ?? '') ? fromScripts.find(({ file }) => isSource(file)) : null) ?? first;
   const start = best?.command ?? null;
   return {
     start,
@@ -124,7 +123,7 @@ export function guessTables(
       : commandOf(script) + (LACKS_DIRECTION.test(scripts.get(script) ?? '') ? ' up' : '');
   const hasSql = (folder: string): boolean =>
     filesIn(join(directory, folder), true).some((name) => name.endsWith('.sql'));
-  const found = SQL_FOLDERS.find(hasSql) ?? SQL_FILES.find((file) => existsSync(join(directory, file)));
+  const found = SQL_FOLDERS.find(hasSql) ?? schemaFileIn(directory);
   const schema = migration !== undefined ? [] : found === undefined ? initialSql : [found];
   const commands = migration === undefined ? [] : [migration];
   if (commands.length + schema.length === 0)
@@ -146,6 +145,15 @@ export function guessTables(
     migrate: commands.length === 0 ? null : commands.join(' && '),
     missing: unused.map((name) => `If the tests need the rows of '${commandOf(name)}', add it to migrate.`),
   };
+}
+
+function schemaFileIn(directory: string): string | undefined {
+  return SCHEMA_FILES.flatMap((pattern) =>
+    SCHEMA_FOLDERS.flatMap((folder) => {
+      const names = filesIn(join(directory, folder)).filter((name) => pattern.test(name));
+      return names.length === 1 ? `${folder}${names[0]}` : [];
+    }),
+  )[0];
 }
 
 /** The user need not have the package manager that CI has. */

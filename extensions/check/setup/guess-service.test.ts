@@ -176,6 +176,12 @@ it('neither runs nor simulates a process manager', () => {
   expect(guess.startScripts).toEqual(['npm run dev']);
 });
 
+it('does not take a watcher for the source of a build', () => {
+  const scripts = { start: 'node dist/main.js', dev: 'node node_modules/watcher/cli.js' };
+  const files = { 'dist/main.js': '', 'node_modules/watcher/cli.js': '' };
+  expect(guessService(project(scripts, [], files)).start).toBe('npm start');
+});
+
 it('says why no script starts a service', () => {
   expect(guessService(project({ start: 'node dist/main.js' }, [], {}))).toMatchObject({
     start: null,

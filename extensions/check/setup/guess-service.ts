@@ -167,7 +167,7 @@ function databaseIn(variables: readonly (readonly [string, string])[], sql: SqlR
         ? (/\/\/[^/]*\/([^?]+)/.exec(value)?.[1] ?? [])
         : [];
   });
-  return names[0] ?? 'app';
+  return names[0] ?? '';
 }
 
 /** The login that variables name for MongoDB. A secret password is replaced, because the system lists it. */

@@ -1,6 +1,7 @@
 import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
-import type { Workload } from './from-tests/workload.ts';
+import type { LeftOut } from './from-tests/try-draft.ts';
+import type { Draft, Workload } from './from-tests/workload.ts';
 
 /**
  * The description of a service that is derived from its project's files. Paths are relative to the project's
@@ -24,7 +25,7 @@ export interface Guess {
   readonly servers: readonly ServerRole[];
   /** For servers that no variable names, the port on which the code may expect them. */
   readonly localhost: Readonly<Partial<Record<ServerRole, number>>>;
-  /** The name of the SQL database. */
+  /** The name of the SQL database; empty if nothing names it. */
   readonly database: string;
   /** The MongoDB user and password, if variables of their own name them. */
   readonly mongoLogin: readonly [user: string, password: string] | null;
@@ -37,6 +38,9 @@ export interface Guess {
   readonly tableProblems: readonly string[];
   /** Absent unless it has been derived from a run of the tests. */
   readonly workload?: Workload;
+  /** The workloads to try. Until then, `workload` is the first of them. */
+  readonly drafts?: readonly Draft[];
+  readonly leftOut?: readonly LeftOut[];
 }
 
 /** The node name of each server, which is also its host name. */

@@ -69,3 +69,21 @@ it.each([
     expect(await setUpService({ ...host, directory: built })).toMatchObject({ port: 4100 });
   },
 );
+
+/** Logs in to the database `tasks` as root, and then listens or prints the server's error. */
+const MARIADB_CLIENT = String.raw`
+  const login = Buffer.concat([Buffer.of(8, 0x82), Buffer.alloc(30), Buffer.from('root\0\0tasks\0')]);
+  const socket = require('net').connect(3306, 'db').once('data', () => {
+    socket.write(Buffer.concat([Buffer.of(login.length, 0, 0, 1), login]));
+    socket.once('data', (reply) =>
+      reply[4] === 0 ? require('http').createServer().listen(4100) : console.error(String(reply.subarray(13))));
+  });`;
+
+it('gives MariaDB the name that the service asks for', async () => {
+  const directory = temporaryProject({
+    'package.json': { dependencies: { mysql2: '*' } },
+    'server.js': MARIADB_CLIENT,
+  });
+  expect(await setUpService({ directory, progress: NO_PROGRESS })).toMatchObject({ port: 4100 });
+  expect(readFileSync(join(directory, 'lockstep/system.ts'), 'utf8')).toContain("database: 'tasks'");
+});

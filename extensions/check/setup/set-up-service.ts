@@ -1,5 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../programs/api/project.ts';
 import { NoViewError } from '../../programs/api/sandbox.ts';
 import { formatCount } from '../../../reports/index.ts';
@@ -15,7 +16,9 @@ import { partsOf } from '../record/real-service.ts';
 import { StaleBuildError, expectCurrentBuild } from '../record/stale-build.ts';
 import { startOnce } from './first-start.ts';
 import { learnFromTests } from './from-tests/learn-from-tests.ts';
-import { withOrigin } from './from-tests/workload.ts';
+import { tryDraft } from './from-tests/try-draft.ts';
+import type { TriedDraft } from './from-tests/try-draft.ts';
+import { withOrigin, workloadOf } from './from-tests/workload.ts';
 import { guessService } from './guess-service.ts';
 import type { Guess } from './guess.ts';
 import { startsToTry } from './observe/choose-start.ts';
@@ -29,6 +32,8 @@ export const SYSTEM_FILE = 'lockstep/system.ts';
 
 const CORRECT_IT = `Correct ${SYSTEM_FILE}, and run the command again.`;
 const MAX_REAL_STARTS = 2;
+/** Matches the error of MariaDB that names the database which a service has asked for. */
+const UNKNOWN_DATABASE = /Unknown database '([\w$-]+)'/;
 
 const SERVER_NAMES = {
   postgres: 'PostgreSQL',
@@ -105,16 +110,18 @@ async function writeSystem(host: SetupHost, testCommand: string, learn?: Learn):
     learn === undefined ? guesses : guesses.map(await learnFrom(guesses, observed, learn, host));
   const errors: CommandError[] = [];
   for (const candidate of candidates) {
+    let setup: ServiceSetup;
     try {
-      write(candidate, host);
-      const setup = await startSimulated(host, candidate, failures);
+      setup = await startCandidate(candidate, host, failures);
       if (observed !== null) expectCurrentBuild(observed.build, setup.loaded, host.directory);
-      host.progress.notes(described(candidate, observed !== null));
-      return announced(setup, host);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       errors.push(error);
+      continue;
     }
+    setup = await withTriedWorkload(setup, host);
+    host.progress.notes(described(setup.guess ?? candidate, observed !== null));
+    return announced(setup, host);
   }
   const stale = errors.find((error) => error instanceof StaleBuildError) ?? unbuiltEntry(observed, host);
   if (stale !== undefined) {
@@ -124,8 +131,69 @@ async function writeSystem(host: SetupHost, testCommand: string, learn?: Learn):
   }
   const [first = guess] = candidates;
   write(first, host);
-  host.progress.notes([...described(first, observed !== null), ...failures]);
+  const others = errors
+    .map(({ message }, at) => `With '${candidates[at]?.start}' instead: ${message}`)
+    .slice(1);
+  host.progress.notes([...described(first, observed !== null), ...failures, ...others]);
   throw errors[0] as CommandError;
+}
+
+/** Writes a system and starts its service. If that asks MariaDB for another database, the system gets that name. */
+async function startCandidate(
+  guess: Guess,
+  host: SetupHost,
+  shown: readonly string[],
+): Promise<ServiceSetup> {
+  write(guess, host);
+  try {
+    return await startSimulated(host, guess, shown);
+  } catch (error) {
+    const text = error instanceof CommandError ? [error.message, ...error.notes].join('\n') : '';
+    const [, database] = UNKNOWN_DATABASE.exec(text) ?? [];
+    if (database === undefined) throw error;
+    write({ ...guess, database }, host);
+    return startSimulated(host, { ...guess, database }, shown);
+  }
+}
+
+/**
+ * Tries the drafts of a workload until the service accepts the client of one, and writes the system with the most
+ * requests that work.
+ *
+ * @throws {CommandError} if no request works. The file then has all of them, to be corrected.
+ */
+async function withTriedWorkload(setup: ServiceSetup, host: SetupHost): Promise<ServiceSetup> {
+  const { guess, port } = setup;
+  if (guess?.drafts === undefined) return setup;
+  let { loaded } = setup;
+  let written = guess.workload;
+  const use = async (changes: Pick<Guess, 'workload' | 'leftOut'>): Promise<void> => {
+    if (isDeepStrictEqual(changes.workload, written)) return;
+    written = changes.workload;
+    write({ ...guess, ...changes, port }, host);
+    loaded = await loadSystem(`./${SYSTEM_FILE}`, host.directory);
+  };
+  host.progress.status('Trying each request in the simulation, without faults');
+  const tried: TriedDraft[] = [];
+  for (const draft of guess.drafts) {
+    if (tried.at(-1)?.isUnauthorized === false) break;
+    await use({ workload: workloadOf(draft) });
+    tried.push(await tryDraft(loaded.system, draft, `http://service:${port}`));
+  }
+  const { workload, leftOut } = tried.reduce((best, each) =>
+    each.workload.requests.length > best.workload.requests.length ? each : best,
+  );
+  const sentences = leftOut.map(({ route, cause }) => `${route} is left out. ${cause}`);
+  if (workload.requests.length === 0)
+    throw new CommandError('system', 'no request of the tests works in the simulation', {
+      notes: [...leftOut.map(({ route, cause }) => `  ${route}: ${cause}`), CORRECT_IT],
+    });
+  await use({ workload, leftOut });
+  return {
+    ...setup,
+    loaded,
+    guess: { ...guess, workload, leftOut, missing: [...guess.missing, ...sentences] },
+  };
 }
 
 /**

@@ -37,20 +37,22 @@ function expressionOf(value: unknown, credentials: Variables): string {
  * The module `lockstep/system.ts` for a project. Without a start command, it has only the servers. It reads the
  * `credentials` of its workload from the local env file.
  */
-export function systemText(
-  { start, port, localhost, envFiles, env, servers, database, mongoLogin, schema, migrate, workload }: Guess,
-  credentials: Variables = {},
-): string {
+export function systemText(guess: Guess, credentials: Variables = {}): string {
+  const { start, port, localhost, envFiles, env, servers, database, mongoLogin, schema, migrate } = guess;
+  const { workload, leftOut = [] } = guess;
   const hasCredentials = Object.keys(credentials).length > 0;
   const client =
     Object.keys(workload?.client ?? {}).length === 0 ? '' : expressionOf(workload?.client, credentials);
-  const requests = (workload?.requests ?? []).map(
-    (request) => `      ${expressionOf(request, credentials)},\n`,
-  );
+  const requests = [
+    ...(workload?.requests ?? []).map((request) => `      ${expressionOf(request, credentials)},\n`),
+    ...leftOut.map(
+      ({ route }) => `      // Left out, because it was rejected or locked the client out: ${route}\n`,
+    ),
+  ];
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';
   const optionsOf = (role: ServerRole): string => {
     const forSql = [
-      role === 'mariadb' ? [`database: ${quoted(database)}`] : [],
+      role === 'mariadb' ? [`database: ${quoted(database || 'app')}`] : [],
       schema.length === 0 ? [] : [`schema: ${listed(schema.map((path) => `../${path}`))}`],
       migrate === null ? [] : [`migrate: { command: ${quoted(migrate)}, ${shared} }`],
     ].flat();

@@ -33,10 +33,10 @@ export class CreatedRows {
     this.routes = Map.groupBy(creating, (each) => stemOf(collectionOf(each)));
   }
 
-  /** The name under which a workload keeps the response of a request, if that creates a row. */
+  /** The name under which a workload can keep the response of a `POST`. */
   nameOf(exchange: Exchange): string | undefined {
-    const [first] = this.routes.get(stemOf(collectionOf(exchange))) ?? [];
-    return first === undefined || exchange.recorded.method !== 'POST' ? undefined : nameFor(first);
+    const [first = exchange] = this.routes.get(stemOf(collectionOf(exchange))) ?? [];
+    return exchange.recorded.method === 'POST' ? nameFor(first) : undefined;
   }
 
   /**

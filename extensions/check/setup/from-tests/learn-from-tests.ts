@@ -9,7 +9,7 @@ import { recordTests } from '../../record/record-tests.ts';
 import { NODE_NAMES } from '../guess.ts';
 import type { Guess } from '../guess.ts';
 import { secretsIn } from '../secrets.ts';
-import { workloadOf } from './workload.ts';
+import { draftsOf, workloadOf } from './workload.ts';
 
 const HEADING = '-- Written by `lockstep init service` from a run of the tests.';
 
@@ -24,9 +24,9 @@ export async function learnFromTests(
   loaded: LoadedSystem,
   host: Pick<Host, 'directory' | 'onInterrupt' | 'progress'>,
 ): Promise<(guess: Guess) => Guess> {
-  const { requests, variables = {} } = await recordTests(command, loaded, host, { offersSchema: false });
-  const { workload, state } = workloadOf(requests) ?? {};
-  if (workload === undefined || workload.requests.length === 0)
+  const { requests, variables = {} } = await recordTests(command, loaded, host, { isSetup: true });
+  const { drafts, state } = draftsOf(requests) ?? {};
+  if (drafts === undefined || drafts[0].routes.length === 0)
     throw new CommandError('usage', 'the tests have made no successful request that a system can repeat', {
       notes: [`Their output is in ${join(dirname(loaded.path), 'recorded', 'output.log')}.`],
     });
@@ -45,7 +45,9 @@ export async function learnFromTests(
     }),
     env: { ...guess.env, ...ofTests },
     secrets: [...guess.secrets, ...secretsIn(ofTests)],
-    workload,
+    database: guess.database || (requests.at(-1)?.after?.[NODE_NAMES.mariadb]?.database ?? ''),
+    drafts,
+    workload: workloadOf(drafts[0]),
   });
 }
 

@@ -22,7 +22,8 @@ export function isCredential(name: string): boolean {
   return /auth|cookie|key|session|token/.test(name) && !/idempotency/.test(name);
 }
 
-function credentialsOf({ recorded }: Exchange): Headers {
+/** The headers of a request that say who sends it. */
+export function credentialsOf({ recorded }: Exchange): Headers {
   const entries = Object.entries(recorded.headers).filter(([name]) => isCredential(name));
   return Object.fromEntries(entries.map(([name, value]) => [name, [value].flat().join('; ')]));
 }

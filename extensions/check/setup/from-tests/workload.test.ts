@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RecordedRequest } from '../../record/test-recording.ts';
-import { workloadOf } from './workload.ts';
+import { draftsOf, workloadOf } from './workload.ts';
 
 const SCHEMA =
   'CREATE UNIQUE INDEX names ON public.users USING btree (lower(user_name));\n  UNIQUE KEY `code` (`code`),';
@@ -40,7 +40,12 @@ function recorded(line: string, parts: Parts = {}): RecordedRequest {
   } as RecordedRequest;
 }
 
-const requestsOf = (...all: RecordedRequest[]) => workloadOf(all)?.workload.requests;
+function firstOf(all: RecordedRequest[]) {
+  const found = draftsOf(all);
+  return found && { workload: workloadOf(found.drafts[0]), state: found.state };
+}
+
+const requestsOf = (...all: RecordedRequest[]) => firstOf(all)?.workload.requests;
 
 it('keeps one request of each route that has succeeded', () => {
   expect(
@@ -50,7 +55,7 @@ it('keeps one request of each route that has succeeded', () => {
       recorded('GET /gone', { status: 404 }),
     ),
   ).toEqual([{ method: 'GET', url: '/items/1' }]);
-  expect(workloadOf([recorded('GET /gone', { status: 404 })])).toBeNull();
+  expect(firstOf([recorded('GET /gone', { status: 404 })])).toBeNull();
 });
 
 it('names a created row by a placeholder, even where the tests have inserted their own', () => {
@@ -113,7 +118,7 @@ it.each([
   (issued, headers, options) => {
     const before = stateWith({ user_name: 'ann' }, { user_name: 'a fixture' });
     const { workload, state } =
-      workloadOf([
+      firstOf([
         recorded('POST /register', { json: USER, ...issued }),
         recorded('POST /login', { json: USER, before: WITH_USER, ...issued }),
         recorded('POST /notes', { headers, before }),
@@ -130,7 +135,7 @@ it.each([
 it("sends the tests' own credentials if no request can be repeated to get them", () => {
   const headers = { authorization: 'Bearer token-of-ann' };
   const { workload, state } =
-    workloadOf([
+    firstOf([
       recorded('POST /register', { json: USER, returns: { token: 'token-of-ann' } }),
       recorded('POST /notes', { headers, before: WITH_USER }),
     ]) ?? {};
@@ -141,9 +146,23 @@ it("sends the tests' own credentials if no request can be repeated to get them",
 it('logs in with an email address if no tables are recorded', () => {
   const json = { email: 'ann@a.example', password: 'a' };
   const { workload } =
-    workloadOf([
+    firstOf([
       recorded('POST /login', { json, cookie: 'sid=1', before: {} }),
       recorded('POST /notes', { headers: { cookie: 'sid=1' }, before: {} }),
     ]) ?? {};
   expect(workload?.client).toEqual({ login: { method: 'POST', url: '/login', json } });
+});
+
+it.each([
+  [{ user: { email: 'ann@a.example' } }, '{register.user.email}'],
+  [{}, '{lastUnique}@a.example'],
+])('can link a value to the request that has created it and returned %j', (returns, linked) => {
+  const json = { email: 'ann@a.example', password: 'a' };
+  const found = draftsOf([
+    recorded('POST /register', { json, returns, before: {} }),
+    recorded('POST /login', { json, before: {} }),
+  ]);
+  expect(found?.drafts[0].routes[1]?.forms.map((form) => form.json)).toEqual(
+    ['{unique}@a.example', linked, 'ann@a.example'].map((email) => ({ ...json, email })),
+  );
 });

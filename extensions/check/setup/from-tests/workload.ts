@@ -1,16 +1,35 @@
+import { isDeepStrictEqual } from 'node:util';
 import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
 import type { HttpRequest } from '../../../programs/api/simulation.ts';
 import type { RecordedRequest, RecordedState } from '../../record/test-recording.ts';
 import { CreatedRows, isId } from './created-rows.ts';
-import { exchangesOf, isWrite } from './exchange.ts';
+import { exchangesOf } from './exchange.ts';
 import type { Exchange } from './exchange.ts';
-import { isCredential, sessionOf } from './session.ts';
+import { formsOf, isRepeatable, literalRequest, plainName } from './request-forms.ts';
+import type { Context, Forms } from './request-forms.ts';
+import { credentialsOf, sessionOf } from './session.ts';
+import type { Session } from './session.ts';
 
 /** What the client of a system sends. Each `url` is only a path, until {@link withOrigin} completes it. */
 export interface Workload {
   /** The options of `httpClient`. */
   readonly client: { readonly login?: HttpRequest; readonly headers?: Readonly<Record<string, string>> };
   readonly requests: readonly HttpRequest[];
+}
+
+/** A workload that has not been tried yet. */
+export interface Draft {
+  readonly client: Workload['client'];
+  readonly routes: readonly Route[];
+}
+
+/** One request of a draft. */
+export interface Route {
+  readonly forms: Forms;
+  /** Whether the tests have sent it with other credentials than those of the client. */
+  readonly hasOtherCredentials: boolean;
+  /** The data that the tests had when they sent it. */
+  readonly before: RecordedState | null;
 }
 
 /** Makes the paths of a workload into URLs. */
@@ -22,22 +41,18 @@ export function withOrigin({ client, requests }: Workload, origin: string): Work
   };
 }
 
-/** Matches the headers that any HTTP client sets by itself, and those that depend on an earlier response. */
-const OMITTED_HEADER = /^(?:user-agent|accept-(?:encoding|language)|sec-fetch-.*|if-.*)$/;
 const LOGOUT = /(?:log|sign)[-_]?(?:out|off)/i;
-const EMAIL = /^[^\s@]+(@[^\s@]+\.\w+)$/;
 /** Matches a unique constraint or index in a dump of PostgreSQL or MariaDB, and captures its columns. */
 const UNIQUE_KEY = /\b(?:UNIQUE|PRIMARY KEY)\b[^(;\n]*\((.*)\)/g;
 
-const plainName = (name: string): string => name.replaceAll('_', '').toLowerCase();
-
 /**
- * Derives a workload from the requests of tests: one request for each route that has succeeded, with placeholders
- * for ids and fresh values for unique columns. `state` is the data that it needs. Returns null if no request has succeeded.
+ * Derives workloads from the requests of tests, each with one request for each route that has succeeded. In the first,
+ * the client has the session of the tests. A second is for a system that lacks their user: it signs up and logs in with
+ * ordinary requests. `state` is the data that they need. Returns null if no request has succeeded.
  */
-export function workloadOf(
+export function draftsOf(
   recorded: readonly RecordedRequest[],
-): { readonly workload: Workload; readonly state: RecordedState | null } | null {
+): { readonly drafts: readonly [Draft, ...Draft[]]; readonly state: RecordedState | null } | null {
   const exchanges = exchangesOf(recorded);
   if (exchanges.length === 0) return null;
   const schemas = new Set(
@@ -45,100 +60,82 @@ export function workloadOf(
   );
   const keys = [...[...schemas].join('\n').matchAll(UNIQUE_KEY)];
   const unique = new Set(keys.flatMap(([, columns = '']) => columns.match(/\w+/g) ?? []).map(plainName));
-  // Without tables, nothing shows whether the email address of a login has been stored before.
-  const isRepeatable = (each: Exchange): boolean =>
-    tablesBefore(each)?.length === 0 ||
-    JSON.stringify(mapJson(each.json, (value, key) => freshValue(value, key, each, unique))) ===
-      JSON.stringify(each.json);
-  const { login, headers, first } = sessionOf(exchanges, isRepeatable);
-  const others = exchanges.filter(
-    ({ recorded: { path } }) => path !== login?.recorded.path && !LOGOUT.test(path),
-  );
-  const rows = new CreatedRows(others);
+  const session = sessionOf(exchanges, (each) => isRepeatable(each, unique));
+  const { login, headers, first } = session;
+  const contextWithout = (path?: string): Context => {
+    const others = exchanges.filter(({ recorded: each }) => each.path !== path && !LOGOUT.test(each.path));
+    return { exchanges: others, rows: new CreatedRows(others), unique };
+  };
+  const drafts: [Draft, ...Draft[]] = [
+    {
+      client: { ...(login && { login: literalRequest(login) }), ...withHeaders(Object.entries(headers)) },
+      routes: routesOf(contextWithout(login?.recorded.path), session, exchanges),
+    },
+  ];
+  const issued = sessionOf(exchanges, () => true);
+  if (issued.login !== null) {
+    const context = contextWithout();
+    const name = context.rows.nameOf(issued.login) ?? '';
+    const { constant = [], derived = [] } = Object.groupBy(Object.entries(issued.headers), ([, value]) =>
+      value.endsWith('}') ? 'derived' : 'constant',
+    );
+    const tokens = derived.map(([header, value]) => [header, value.replace(/.*\{/s, `$&${name}.`)] as const);
+    drafts.push({ client: withHeaders(constant), routes: routesOf(context, issued, exchanges, tokens) });
+  }
+  return { drafts, state: first.recorded.before };
+}
+
+/** Makes a workload of some forms of a draft's requests. Only the responses that a placeholder needs keep their names. */
+export function workloadOf(
+  { client, routes }: Draft,
+  requests: readonly HttpRequest[] = routes.map(({ forms }) => forms[0]),
+): Workload {
+  const needed = new Set(requests.flatMap(fieldsNeededBy).map((field) => field.split('.')[0]));
+  return {
+    client,
+    requests: requests.map(({ as, ...rest }) =>
+      as !== undefined && needed.has(as) ? { ...rest, as } : rest,
+    ),
+  };
+}
+
+type HeaderList = readonly (readonly [name: string, value: string])[];
+
+function withHeaders(list: HeaderList): Pick<HttpRequest, 'headers'> {
+  return list.length === 0 ? {} : { headers: Object.fromEntries(list) };
+}
+
+/** `all` has the order of the tests. The requests that had credentials there get the headers `tokens`. */
+function routesOf(
+  context: Context,
+  { first }: Session,
+  all: readonly Exchange[],
+  tokens: HeaderList = [],
+): readonly Route[] {
+  const { exchanges } = context;
   // The requests from the first one on fit its data best.
-  const isEarlier = (each: Exchange): boolean => exchanges.indexOf(each) < exchanges.indexOf(first);
-  const byRoute = new Map<string, HttpRequest>();
-  for (const each of [...others.filter((other) => !isEarlier(other)), ...others.filter(isEarlier)]) {
-    const request = generalRequest(each, rows, unique);
-    const segments = request.url.replace(/\?.*/s, '').split('/');
+  const isEarlier = (each: Exchange): boolean => all.indexOf(each) < all.indexOf(first);
+  const byRoute = new Map<string, Route>();
+  for (const each of [...exchanges.filter((other) => !isEarlier(other)), ...exchanges.filter(isEarlier)]) {
+    const [request] = formsOf(each, { ...context, exchanges: [] });
     // Such a request would succeed once, and take away a row that others need.
     if (request.method === 'DELETE' && fieldsNeededBy(request).length === 0) continue;
-    byRoute.getOrInsert(
-      `${request.method} ${segments.map((part) => (isId(part) ? '' : part)).join('/')}`,
-      request,
-    );
+    const segments = request.url.replace(/\?.*/s, '').split('/');
+    const key = `${request.method} ${segments.map((part) => (isId(part) ? '' : part)).join('/')}`;
+    byRoute.getOrInsertComputed(key, () => {
+      const credentials = credentialsOf(each);
+      const isAuthenticated = Object.keys(credentials).length > 0;
+      const [likeliest, ...others] = formsOf(each, context);
+      const complete = (form: HttpRequest): HttpRequest => ({
+        ...form,
+        ...withHeaders([...Object.entries(form.headers ?? {}), ...(isAuthenticated ? tokens : [])]),
+      });
+      return {
+        forms: [complete(likeliest), ...others.map(complete)],
+        hasOtherCredentials: isAuthenticated && !isDeepStrictEqual(credentials, credentialsOf(first)),
+        before: each.recorded.before,
+      };
+    });
   }
-  const needed = new Set([...byRoute.values()].flatMap(fieldsNeededBy).map((field) => field.split('.')[0]));
-  const requests = [...byRoute.values()].map(({ as, ...rest }) =>
-    as !== undefined && needed.has(as) ? { ...rest, as } : rest,
-  );
-  const client = {
-    ...(login && { login: literalRequest(login) }),
-    ...(Object.keys(headers).length > 0 && { headers }),
-  };
-  return { workload: { client, requests }, state: first.recorded.before };
-}
-
-/** A request as the tests have sent it, without its credentials. */
-function literalRequest({ recorded, text, json }: Exchange): HttpRequest {
-  const { method } = recorded;
-  const url = recorded.path.replace(/[{}]/g, encodeURIComponent);
-  // Braces in JSON, such as those of GraphQL, would be taken for placeholders.
-  const isJson = json !== undefined && fieldsNeededBy({ url, json }).length === 0;
-  const headers = Object.entries(recorded.headers)
-    .map(
-      ([name, value]) => [name, /idempotency/.test(name) ? '{unique}' : [value].flat().join(', ')] as const,
-    )
-    .filter(([name, value]) => !isCredential(name) && !OMITTED_HEADER.test(name) && value !== '*/*')
-    .filter(([name]) => !isJson || name !== 'content-type');
-  return {
-    method,
-    url,
-    ...(headers.length > 0 && { headers: Object.fromEntries(headers) }),
-    ...(isJson ? { json } : text !== '' && { body: text }),
-  };
-}
-
-/** A request that can be sent many times, because it has placeholders. */
-function generalRequest(exchange: Exchange, rows: CreatedRows, unique: ReadonlySet<string>): HttpRequest {
-  const request = literalRequest(exchange);
-  const url = request.url
-    .replace(
-      /(?<=^[^?]*\/([^/?]+)\/)[^/?]+/g,
-      (value, before: string) => rows.placeholderFor(value, before) ?? value,
-    )
-    .replace(
-      /(?<=[?&](\w+(?:Id|_id))=)[^&]+/g,
-      (value, name: string) => rows.placeholderFor(value, name) ?? value,
-    );
-  const json = mapJson(
-    request.json,
-    (value, key) =>
-      (/(?:Id|_id)$/.test(key) ? rows.placeholderFor(String(value), key) : undefined) ??
-      freshValue(value, key, exchange, unique),
-  );
-  const as = rows.nameOf(exchange);
-  return { ...request, url, ...(json !== undefined && { json }), ...(as !== undefined && { as }) };
-}
-
-/** Makes a value differ in each request if it is for a unique column or an email address, and has not been stored before. */
-function freshValue(value: unknown, key: string, exchange: Exchange, unique: ReadonlySet<string>): unknown {
-  if (typeof value !== 'string' || isId(value) || !isWrite(exchange)) return value;
-  const [, domain] = EMAIL.exec(value) ?? [];
-  if (domain === undefined && !unique.has(plainName(key))) return value;
-  const isStored = tablesBefore(exchange)?.some((table) => table.includes(JSON.stringify(value))) ?? false;
-  return isStored ? value : `{unique}${domain ?? ''}`;
-}
-
-/** The rows of each table before a request; null if a lock has kept them from being recorded. */
-function tablesBefore({ recorded: { before } }: Exchange): readonly string[] | null {
-  return before && Object.values(before).flatMap(({ tables }) => Object.values(tables));
-}
-
-/** Replaces each string and number in JSON. `key` is the name of its field, or of the array that holds it. */
-function mapJson(json: unknown, map: (value: string | number, key: string) => unknown, key = ''): unknown {
-  if (typeof json === 'string' || typeof json === 'number') return map(json, key);
-  if (Array.isArray(json)) return json.map((each) => mapJson(each, map, key));
-  if (typeof json !== 'object' || json === null) return json;
-  return Object.fromEntries(Object.entries(json).map(([name, each]) => [name, mapJson(each, map, name)]));
+  return [...byRoute.values()];
 }

@@ -1,7 +1,7 @@
 import { join, parse } from 'node:path';
 import { relativePath } from '../../../../reports/paths.ts';
 import { ProgramError, resolveStart } from '../../../programs/api/project.ts';
-import { isBuilt } from '../guess-scripts.ts';
+import { isBuilt, isSource } from '../guess-scripts.ts';
 import { guessOverrides } from '../guess-variables.ts';
 import type { Guess } from '../guess.ts';
 import { secretsIn } from '../secrets.ts';
@@ -31,9 +31,9 @@ export function startsToTry(
   const file = guess.start === null ? null : entryOf(guess.start, directory);
   const withoutExtension = (path: string): string => join(parse(path).dir, parse(path).name);
   const isSame = file !== null && withoutExtension(file) === withoutExtension(entry);
-  const isSource =
-    file !== null && !isBuilt(relativePath(directory, file)) && isBuilt(relativePath(directory, entry));
-  return isSame || isSource ? [{ ...guess, port }, seen] : [seen, ...guessed];
+  const isItsSource =
+    file !== null && isSource(relativePath(directory, file)) && isBuilt(relativePath(directory, entry));
+  return isSame || isItsSource ? [{ ...guess, port }, seen] : [seen, ...guessed];
 }
 
 function entryOf(command: string, directory: string): string | null {

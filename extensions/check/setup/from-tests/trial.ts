@@ -1,0 +1,101 @@
+import { NO_RESPONSE, loginStatusIn } from '../../../programs/api/simulation.ts';
+import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
+import type { Draft, Route } from './workload.ts';
+
+/** A request of a trial. An anonymous one is sent without the client's login, headers and cookies. */
+export interface Call {
+  readonly request: HttpRequest;
+  readonly isAnonymous?: true;
+}
+
+/** Work that yields one request at a time, and is resumed with its response. */
+export type Calls<Result = void> = Generator<Call, Result, HttpResponse>;
+
+const statusOf = ({ status, error = '' }: HttpResponse): number | undefined => status ?? loginStatusIn(error);
+const isSuccess = ({ status = Infinity }: HttpResponse): boolean => status < 400;
+const isRead = ({ method = '' }: HttpRequest): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
+
+/** Whether the request itself is at fault. A server error may be a bug of the service, and a rate limit shows nothing. */
+function isRejection(response: HttpResponse): boolean {
+  const status = statusOf(response);
+  if (status === undefined) return response.error?.startsWith(NO_RESPONSE) === true;
+  return status >= 400 && status < 500 && status !== 429;
+}
+
+/** Sends the requests of a draft one by one, to find the form in which each works. Its findings hold even if it is cut short. */
+export class Trial {
+  /** The write after which the client could not authenticate, with the status that shows it. The trial must end there. */
+  lockOut: { readonly route: Route; readonly status: number } | null = null;
+  private readonly draft: Draft;
+  private readonly working = new Map<Route, HttpRequest>();
+  /** The first form of each route that has failed in another way than by a rejection. */
+  private readonly failing = new Map<Route, HttpRequest>();
+  private readonly rejections = new Map<Route, HttpResponse>();
+  /** A request that has succeeded, and that shows whether the client can still authenticate. */
+  private witness: Call | null = null;
+
+  constructor(draft: Draft) {
+    this.draft = draft;
+  }
+
+  /** A request may need what another one creates or has removed, so those that fail are sent again after each write, in two rounds. */
+  *calls(): Calls {
+    const { client, routes } = this.draft;
+    const login = client.login && ({ request: client.login, isAnonymous: true } as const);
+    if (login !== undefined && isSuccess(yield login)) this.witness = login;
+    const waiting = new Set<Route>();
+    for (const [at, route] of [...routes, ...routes].entries()) {
+      if (at >= routes.length && (waiting.size === 0 || waiting.has(route) || isRead(route.forms[0])))
+        continue;
+      let hasWritten = yield* this.attempt(route);
+      if (!this.working.has(route)) waiting.add(route);
+      while (hasWritten) {
+        hasWritten = false;
+        for (const each of waiting) {
+          if (yield* this.attempt(each)) hasWritten = true;
+          if (this.working.has(each)) waiting.delete(each);
+        }
+      }
+    }
+  }
+
+  /** The form of a route that belongs in the workload, or else the response with which all its forms were rejected. */
+  resultOf(route: Route): { readonly form: HttpRequest } | { readonly rejection: HttpResponse } {
+    const form = this.working.get(route) ?? this.failing.get(route);
+    const rejection = form === undefined ? this.rejections.get(route) : undefined;
+    return rejection === undefined ? { form: form ?? route.forms[0] } : { rejection };
+  }
+
+  /** Chooses the first form that succeeds twice, or else the first that succeeds. Returns whether it was a successful write. */
+  private *attempt(route: Route): Calls<boolean> {
+    const known = this.working.get(route);
+    const forms = known === undefined ? route.forms : [known];
+    let hasSucceeded = false;
+    for (const form of forms) {
+      if (!(yield* this.succeeds(route, form))) continue;
+      const isRepeatable = forms.length === 1 || (yield* this.succeeds(route, form));
+      if (isRepeatable || !hasSucceeded) this.working.set(route, form);
+      hasSucceeded = true;
+      if (isRepeatable) break;
+    }
+    const { login, headers } = this.draft.client;
+    const request = this.working.get(route);
+    if (!hasSucceeded || request === undefined) return false;
+    if (login === undefined && headers !== undefined) this.witness ??= { request };
+    if (isRead(request)) return false;
+    const { status = 0 } = this.witness === null ? {} : yield this.witness;
+    if (login === undefined ? status === 401 : status >= 400 && status !== 429)
+      this.lockOut = { route, status };
+    return true;
+  }
+
+  private *succeeds(route: Route, request: HttpRequest): Calls<boolean> {
+    let response = yield { request };
+    // The client now logs in again. The witness may have ended its session.
+    if (response.status === 401 && this.witness?.isAnonymous === true) response = yield { request };
+    if (isSuccess(response)) return true;
+    if (!isRejection(response)) this.failing.getOrInsert(route, request);
+    else if (this.rejections.get(route)?.status === undefined) this.rejections.set(route, response);
+    return false;
+  }
+}

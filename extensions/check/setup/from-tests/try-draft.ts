@@ -1,0 +1,117 @@
+import { SECOND, createWorld } from '../../../../sim/index.ts';
+import type { DefinedSystem, NodeIndex } from '../../../../sim/index.ts';
+import {
+  NO_RESPONSE,
+  loginStatusIn,
+  runWhile,
+  shortenContent,
+  withNeutralLocale,
+} from '../../../programs/api/simulation.ts';
+import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
+import { START_MICROS } from '../first-start.ts';
+import { Trial } from './trial.ts';
+import type { Call } from './trial.ts';
+import { workloadOf } from './workload.ts';
+import type { Draft, Route, Workload } from './workload.ts';
+
+const MAX_TRIAL_MICROS = 3600 * SECOND;
+
+/** A request of the tests that a workload lacks. */
+export interface LeftOut {
+  /** Its method and path. */
+  readonly route: string;
+  /** Sentences about what was seen. They may quote a response. */
+  readonly cause: string;
+}
+
+/** What remains of a draft after its trial. */
+export interface TriedDraft {
+  readonly workload: Workload;
+  readonly leftOut: readonly LeftOut[];
+  /** Whether the service has refused the client's login or credentials. */
+  readonly isUnauthorized: boolean;
+}
+
+/**
+ * Tries a draft without faults, in a system whose client has the draft's options. It leaves out each request that is always
+ * rejected, and each after which the client cannot authenticate. After such a lock-out, it begins again without that request.
+ */
+export async function tryDraft(system: DefinedSystem, draft: Draft, origin: string): Promise<TriedDraft> {
+  const trial = new Trial(draft);
+  await runTrial(system, trial, origin);
+  if (trial.lockOut !== null) {
+    const { route, status } = trial.lockOut;
+    const routes = draft.routes.filter((each) => each !== route);
+    const rest = await tryDraft(system, { ...draft, routes }, origin);
+    const cause = `After it, ${draft.client.login === undefined ? 'the credentials of the client get' : 'the login of the client gets'} ${status}.`;
+    return { ...rest, leftOut: [{ route: nameOf(route), cause }, ...rest.leftOut] };
+  }
+  const requests: HttpRequest[] = [];
+  const leftOut: LeftOut[] = [];
+  let isUnauthorized = false;
+  for (const route of draft.routes) {
+    const result = trial.resultOf(route);
+    if ('form' in result) requests.push(result.form);
+    else {
+      const { status, error = '' } = result.rejection;
+      isUnauthorized ||= status === 401 || loginStatusIn(error) !== undefined;
+      leftOut.push({ route: nameOf(route), cause: causeOf(route, result.rejection) });
+    }
+  }
+  return { workload: workloadOf(draft, requests), leftOut, isUnauthorized };
+}
+
+function nameOf({ forms: [{ method, url }] }: Route): string {
+  return `${method} ${url.replace(/\?.*/s, '')}`;
+}
+
+function causeOf({ hasOtherCredentials, before }: Route, { status, body, error = '' }: HttpResponse): string {
+  if (error.startsWith(NO_RESPONSE)) return `It needs ${/'.*'/.exec(error)?.[0]}, which no response has.`;
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  const seen =
+    status === undefined
+      ? `The login of the client gets ${loginStatusIn(error)}.`
+      : `It gets ${status}${text === '' ? '' : ` (${shortenContent(text.replace(/\s+/g, ' '))})`}.`;
+  if (hasOtherCredentials && (status === 401 || status === 403))
+    return `${seen} The tests sent it with other credentials, so it may need a client of its own.`;
+  const filled = Object.entries(before ?? {}).filter(([, { tables }]) => Object.keys(tables).length > 0);
+  const lost = filled.filter(([, { schema }]) => schema === '').map(([node]) => node);
+  if (lost.length > 0) return `${seen} The tests had data in ${lost.join(' and ')}, which the system lacks.`;
+  return filled.length > 0
+    ? `${seen} It may need rows that the system does not begin with.`
+    : `${seen} It may need data that the tests have put into SQLite, a file or memory, which the system lacks.`;
+}
+
+/** Sends the calls of a trial once the service has started. The service's own node sends the anonymous ones. */
+function runTrial(system: DefinedSystem, trial: Trial, origin: string): Promise<void> {
+  return withNeutralLocale(async () => {
+    const calls = trial.calls();
+    const planned = ({ request, isAnonymous }: Call) => ({
+      node: isAnonymous ? 'service' : 'client',
+      body: { ...request, url: origin + request.url },
+    });
+    const first = calls.next();
+    if (first.done) return;
+    const { plan, ...input } = system.generate('trial', START_MICROS);
+    const requests = [{ at: START_MICROS, ...planned(first.value) }];
+    const span = { chaos: MAX_TRIAL_MICROS, recovery: 0 };
+    const spec = system.build({ ...input, span, plan: { ...plan, faults: [], requests } }, true);
+    const responses: HttpResponse[] = [];
+    const onRespond = (_node: NodeIndex, _id: number, body: unknown, from: NodeIndex): void => {
+      if (from < 0) responses.push(body as HttpResponse);
+    };
+    const world = createWorld({ ...spec, properties: [], watch: () => ({ onRespond }) });
+    const continues = (): boolean => {
+      const response = responses.pop();
+      if (response === undefined) return true;
+      const next = calls.next(response);
+      if (next.done || trial.lockOut !== null) return false;
+      const { node, body } = planned(next.value);
+      const request = spec.system.translate(node, body, world.view);
+      if (request !== null) world.additions.request(request.node, request.body);
+      return true;
+    };
+    // The seed that follows reports the failure of a program.
+    await runWhile(world, continues).catch(() => {});
+  });
+}
