@@ -81,8 +81,8 @@ export const TOLERATE_THE_LACK =
 
 /**
  * Records what the programs of a run have lacked. State can carry the effect to any later time, and messages or a shared disk to
- * any node, so no later error can be blamed on a program. A probe, whose caller expects that the command may be missing, explains
- * only the requests during which it fails, or it would hide every error of a service that looks for `ldd` when it starts.
+ * any node, so no later error can be blamed on a program. A package has a fallback for its probes, so those explain
+ * only the requests during which they fail. They would otherwise hide every error of a service whose package looks for `ldd`.
  */
 export class Lacks implements Monitor<ProcessTypes> {
   private first: string | undefined;
@@ -96,7 +96,7 @@ export class Lacks implements Monitor<ProcessTypes> {
   onNote(node: NodeIndex, note: unknown): void {
     const { text } = refusalIn(this.view, node, note) ?? {};
     if (text === undefined) return;
-    if ((note as CommandNote).isProbe === true) this.lastProbe = { at: this.view.now, text };
+    if ((note as CommandNote).byPackage === true) this.lastProbe = { at: this.view.now, text };
     else this.first ??= text;
   }
 

@@ -119,8 +119,8 @@ testExcuse(NOT_SIMULATED, {
   withBug: () => withResponses(500).note(DB, NO_GIT).end(),
 });
 
-it('a probe that has failed before a request does not hide its server error', () => {
-  const world = withResponses().note(DB, { ...NO_GIT, isProbe: true });
+it("a package's probe that has failed before a request does not hide its server error", () => {
+  const world = withResponses().note(DB, { ...NO_GIT, isProbe: true, byPackage: true });
   expect(world.at(60).exchange(ANN, { url: '/' }, { status: 500 }).end().violation).not.toBeNull();
 });
 

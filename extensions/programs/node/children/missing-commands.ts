@@ -9,6 +9,8 @@ export interface CommandNote {
   readonly command: string;
   /** Set if callers usually expect that it may be missing. */
   readonly isProbe?: true;
+  /** Set for a probe that a package makes, and not the project's own code. */
+  readonly byPackage?: true;
 }
 
 /** The hint in the error for an attempt to run any command other than `node`. */
@@ -36,8 +38,8 @@ function missingCommandStub(api: string, fail: (file: string, args: readonly str
     const [file = '', ...rest] = String(command).trim().split(/\s+/);
     const name = posix.basename(file);
     const line = [name, ...rest, ...args].join(' ');
+    const caller = callingPackage(call);
     if (!PROBE.test(line)) {
-      const caller = callingPackage(call);
       if ((caller === null && !VERSION_QUERY.test(line)) || name === 'node')
         return unsupported(`child_process.${api}`, NODE_ONLY_HINT, call);
       const note: CommandNote = {
@@ -45,8 +47,10 @@ function missingCommandStub(api: string, fail: (file: string, args: readonly str
         command: caller === null ? name : `${name} (run by ${caller})`,
       };
       program().kernel.note(note);
-    } else
-      program().kernel.note({ kind: 'command-missing', command: name, isProbe: true } satisfies CommandNote);
+    } else {
+      const note: CommandNote = { kind: 'command-missing', command: name, isProbe: true };
+      program().kernel.note(caller === null ? note : { ...note, byPackage: true });
+    }
     try {
       return fail(String(command), args);
     } catch (error) {
