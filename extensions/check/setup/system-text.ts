@@ -1,3 +1,4 @@
+import { maskText } from '../../../platform/secrets/secrets.ts';
 import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
 import { NODE_NAMES } from './guess.ts';
@@ -46,7 +47,8 @@ export function systemText(guess: Guess, credentials: Variables = {}): string {
   const requests = [
     ...(workload?.requests ?? []).map((request) => `      ${expressionOf(request, credentials)},\n`),
     ...leftOut.map(
-      ({ route }) => `      // Left out, because it was rejected or locked the client out: ${route}\n`,
+      ({ route }) =>
+        `      // Left out, because it was rejected or locked the client out: ${maskText(route)}\n`,
     ),
   ];
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';

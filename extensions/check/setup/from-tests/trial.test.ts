@@ -42,6 +42,26 @@ it('prefers a form that succeeds twice to one that succeeds once', () => {
   ).toEqual(['fresh', 'once']);
 });
 
+it('keeps a form whose repetition gets a server error, although another form works', () => {
+  const seen = new Set<string>();
+  const statusOf = (path: string): number =>
+    path === 'fresh' || seen.size < seen.add(path).size ? 201 : 500;
+  expect(tried([['fixed', 'fresh']], statusOf).results).toEqual(['fixed']);
+});
+
+it('keeps the form during which the trial has ended, although an earlier one was rejected', () => {
+  const route: Route = {
+    forms: [request('missing'), request('endless')],
+    hasOtherCredentials: false,
+    before: null,
+  };
+  const trial = new Trial({ client: {}, routes: [route] });
+  const calls = trial.calls();
+  calls.next();
+  calls.next({ status: 404 });
+  expect(trial.resultOf(route)).toEqual({ form: request('endless') });
+});
+
 it('finds the order in which requests succeed', () => {
   const needs: Record<string, string> = { cancel: 'create', ship: 'pay', pay: 'create' };
   let last = '';
@@ -62,6 +82,7 @@ it('finds the order in which requests succeed', () => {
 it.each([
   [{ login: request('login') }, 'login', 400, 'revoke'],
   [{ login: request('login') }, 'login', 429, undefined],
+  [{ login: request('login') }, 'login', 500, undefined],
   [{ headers: { 'x-api-key': 'k' } }, 'note', 401, 'revoke'],
   [{ headers: { 'x-api-key': 'k' } }, 'note', 409, undefined],
 ])('with the client %j, takes %s with %i for a lock-out by %s', (client, witness, status, lockOut) => {

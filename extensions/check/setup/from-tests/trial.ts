@@ -31,6 +31,8 @@ export class Trial {
   /** The first form of each route that has failed in another way than by a rejection. */
   private readonly failing = new Map<Route, HttpRequest>();
   private readonly rejections = new Map<Route, HttpResponse>();
+  /** The request that has no response yet. If the trial ends with it, it may have made the service fail. */
+  private readonly pending = new Map<Route, HttpRequest>();
   /** A request that has succeeded, and that shows whether the client can still authenticate. */
   private witness: Call | null = null;
 
@@ -61,7 +63,7 @@ export class Trial {
 
   /** The form of a route that belongs in the workload, or else the response with which all its forms were rejected. */
   resultOf(route: Route): { readonly form: HttpRequest } | { readonly rejection: HttpResponse } {
-    const form = this.working.get(route) ?? this.failing.get(route);
+    const form = this.working.get(route) ?? this.failing.get(route) ?? this.pending.get(route);
     const rejection = form === undefined ? this.rejections.get(route) : undefined;
     return rejection === undefined ? { form: form ?? route.forms[0] } : { rejection };
   }
@@ -74,9 +76,11 @@ export class Trial {
     for (const form of forms) {
       if (!(yield* this.succeeds(route, form))) continue;
       const isRepeatable = forms.length === 1 || (yield* this.succeeds(route, form));
-      if (isRepeatable || !hasSucceeded) this.working.set(route, form);
+      // A form whose repetition gets a server error shows a bug, which another form would hide.
+      const isChosen = isRepeatable || this.failing.get(route) === form;
+      if (isChosen || !hasSucceeded) this.working.set(route, form);
       hasSucceeded = true;
-      if (isRepeatable) break;
+      if (isChosen) break;
     }
     const { login, headers } = this.draft.client;
     const request = this.working.get(route);
@@ -84,15 +88,16 @@ export class Trial {
     if (login === undefined && headers !== undefined) this.witness ??= { request };
     if (isRead(request)) return false;
     const { status = 0 } = this.witness === null ? {} : yield this.witness;
-    if (login === undefined ? status === 401 : status >= 400 && status !== 429)
-      this.lockOut = { route, status };
+    if (login === undefined ? status === 401 : isRejection({ status })) this.lockOut = { route, status };
     return true;
   }
 
   private *succeeds(route: Route, request: HttpRequest): Calls<boolean> {
+    this.pending.set(route, request);
     let response = yield { request };
     // The client now logs in again. The witness may have ended its session.
     if (response.status === 401 && this.witness?.isAnonymous === true) response = yield { request };
+    this.pending.delete(route);
     if (isSuccess(response)) return true;
     if (!isRejection(response)) this.failing.getOrInsert(route, request);
     else if (this.rejections.get(route)?.status === undefined) this.rejections.set(route, response);
