@@ -3,7 +3,11 @@ import { Sandbox } from '../cli/testing/sandbox.ts';
 import {
   FAILURES,
   KILLED_EARLY,
+  NOTE_SERVER,
+  READS,
   brokenNotes,
+  interrupting,
+  put,
   failingAfterRestart,
   killedAt,
 } from '../dev/reasons/testing/unearned-passes.ts';
@@ -60,15 +64,58 @@ requests: [{ at: 5s, node: ann, body: { url: 'http://app/' } }, { at: 9s, node: 
   ]);
 });
 
-it('a resource whose creation a fault has prevented may stay missing', async () => {
-  const reads = [10, 15, 20].map((at) => `{ at: ${at}s, node: ann, body: { url: 'http://app/note' } }`);
-  const scenario = `duration: 30s\nfaults: [{ at: 1s, crash: app, signal: SIGKILL, for: 3s }]
-requests: [{ at: 2s, node: ann, body: { url: 'http://app/', method: PUT } }, ${reads.join()}]`;
-  const app = server(
-    "if (request.method === 'PUT') exists = true; else if (!exists) status = 404",
-    'let exists;',
-  );
-  expect((await campaignOf('...service, properties: [answersInTheEnd()]', app, scenario)).observed).toBe('');
+describe('after an interrupted request', () => {
+  const parts = '...service, properties: [answersInTheEnd()]';
+  const undecided = {
+    observed: '',
+    undecided: expect.stringContaining('may be due to a write') as string,
+  };
+
+  it.each(['', ', isServed: ({ status }) => status < 400'])('a resource may stay missing%s', async (more) => {
+    const scenario = interrupting(put('a'), put('b'), ...READS);
+    expect(await campaignOf(parts + more, NOTE_SERVER, scenario)).toMatchObject(undecided);
+  });
+
+  it.each([
+    ['a read', "{ url: 'http://app/' }", READS[0]],
+    ['a write of the same route', put('a'), put('a')],
+  ])('a refusal fails if that is %s', async (_name, lost, later) => {
+    const scenario = interrupting(lost, later, later, later);
+    expect((await campaignOf(parts, forgetful(401), scenario)).observed).toContain('the status 401');
+  });
+
+  const violated = { observed: expect.stringContaining('the outage of get') as string };
+  it.each([
+    ["throw new Error('not found')", undecided],
+    ['return false', undecided],
+    ["throw new Error('connect ECONNREFUSED')", violated],
+  ])('a function that lacks its write may %s only on purpose', async (code, expected) => {
+    const app = `let exists; setInterval(() => {}, 1e6);
+      export function create() { exists = true; return true; }
+      export function get() { if (!exists) ${code}; return true; }`;
+    const calls = `...store, requests: { app: [{ call: 'create' }, { call: 'get' }] }, properties: [answersInTheEnd()]`;
+    const scenario = interrupting('{ call: create }', '{ call: get }').replaceAll('ann', 'app');
+    expect(await campaignOf(calls, app, scenario)).toMatchObject(expected);
+  });
+});
+
+it('an observed failure violates its property in the JSON of a run, and leaves it decided once accepted', async () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const files = { 'app.mjs': forgetful(401) };
+  const property = () =>
+    (JSON.parse(sandbox.stdout) as { properties: { id: string }[] }).properties.find(
+      ({ id }) => id === 'answers-in-the-end',
+    );
+  const { acceptable } = await campaignIn(sandbox, killedAt('3'), { files });
+  await sandbox.run(createBackend(sandbox.host()), '--system', './system.ts', '--seed', '1', '--json');
+  expect(property()).toMatchObject({ status: 'violated' });
+
+  const other = new Sandbox();
+  onTestFinished(() => other.remove());
+  await campaignIn(other, `${killedAt('3')}, ${accepting(acceptable)}`, { files });
+  expect(JSON.parse(other.stdout)).toMatchObject({ complete: true });
+  expect(other.stdout).not.toContain('undecidedRuns');
 });
 
 it('a summary counts the runs with observed failures, marks their property, and has all entries and a command', async () => {
@@ -97,10 +144,21 @@ it('a summary counts the runs with observed failures, marks their property, and 
   expect(sandbox.stdout).toContain('✗ answers-in-the-end');
 });
 
-it('one error of faulty code is one failure, whichever routes it breaks', async () => {
-  const app = failingAfterRestart('null.total').replace('count === 1', 'count < 3');
-  expect((await campaignOf(killedAt('3', "['a', 'b']"), app)).acceptable).toHaveLength(1);
-});
+it.each([
+  ['one function', '(function total() { null.total; })()', 1],
+  [
+    'two functions',
+    "request.url === '/a' ? (function a() { null.total; })() : (function b() { null.total; })()",
+    2,
+  ],
+  ['an anonymous handler', 'null.total', 2],
+])(
+  'an error of faulty code in %s that breaks two routes has its own entries',
+  async (_name, code, entries) => {
+    const app = failingAfterRestart(code).replace('count === 1', 'count < 3');
+    expect((await campaignOf(killedAt('3', "['a', 'b']"), app)).acceptable).toHaveLength(entries);
+  },
+);
 
 it('the entry for one error of faulty code does not accept another in the same file', async () => {
   const { acceptable } = await campaignOf(killedAt('3'), failingAfterRestart('null.total'));

@@ -1,4 +1,4 @@
-import { SEEN } from '../../sim/checks/property/claim.ts';
+import { SEEN, UNCHECKED } from '../../sim/checks/property/claim.ts';
 import type { Suspicion } from '../../sim/checks/property/claim.ts';
 import { withoutFaults } from '../../sim/index.ts';
 import type { Claim, DefinedSystem, RunFindings, RunResult, SystemInput } from '../../sim/index.ts';
@@ -48,7 +48,10 @@ function tested(claim: Claim, control: Observed | undefined): Claim | readonly [
   const { key, text, property, suspicion } = claim;
   if (suspicion === undefined || control === undefined) return claim;
   const { result, claims = [] } = control;
-  const confirmed = (how: string): Claim => ({ ...claim, text: `${text}, ${how}`, severity: 'failure' });
+  const confirmed = (how: string): Claim =>
+    claim.id?.startsWith(UNCHECKED) === true
+      ? claim
+      : { ...claim, text: `${text}, ${how}`, severity: 'failure' };
   if (suspicion.kind === 'prolonged') {
     const { violation, properties } = result;
     // What one run shows when it is prolonged says nothing about any other, so it meets no claim.

@@ -31,7 +31,7 @@ export function runChecklist({
   const results = result.properties.map((each) => {
     if (observed.some(({ property }) => property === each.id))
       return { ...each, status: 'violated' as const };
-    const unmet = open.find(({ property }) => property === each.id);
+    const unmet = open.find(({ property, severity }) => property === each.id && severity !== 'failure');
     return unmet === undefined ? each : { ...each, undecided: unmet.text };
   });
   return checklistOf({

@@ -43,7 +43,9 @@ export interface CampaignDocument extends Partial<RunTotals>, ClaimFields {
   readonly virtualPerReal: number;
   /** The rows of the checklist at the top of the summary. */
   readonly checklist: readonly ChecklistRow[];
+  /** A failure under `observed` gives its property the status `violated` too. */
   readonly properties: readonly CampaignPropertyDocument[];
+  /** The runs that have ended with a violation. It is empty if all failures are under `observed`. */
   readonly failures: readonly FailureDocument[];
   /** The number of failures beyond the 10,000 that `failures` lists. Absent if there are none. */
   readonly moreFailures?: number;

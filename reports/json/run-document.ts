@@ -159,7 +159,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
         id,
         requirements,
         kind,
-        status,
+        status: verdict.observed.some(({ property }) => property === id) ? 'violated' : status,
         exercised,
         ...(undecided !== undefined && { undecided }),
         ...(excused && { excused }),

@@ -12,12 +12,15 @@ export interface OutageDocument {
   readonly fault?: { readonly name: string; readonly atMs: number; readonly outlastedByMs: number };
 }
 
-/** The time from the end of a fault to the next served request ({@link Recovery}). */
+/** The time from the end of a fault to the next served request, or to the end of an outage that never ends ({@link Recovery}). */
 export interface RecoveryDocument {
   /** The time at which the fault ended. */
   readonly fromMs: number;
   readonly ms: number;
-  /** False if the next fault began, or the run ended, before a request was served. */
+  /**
+   * False if the next fault began, or the run ended, before a request was served, or if an outage followed that lasted to
+   * the end of the run. `ms` is then a lower bound.
+   */
   readonly complete: boolean;
   readonly fault: { readonly name: string; readonly atMs: number };
 }

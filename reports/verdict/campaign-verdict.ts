@@ -80,12 +80,15 @@ export function observedViolations(
   );
 }
 
-/** Makes each property violated or undecided that one of the {@link openClaims} is about. */
+/** Makes each property violated or undecided that one of the {@link openClaims} is about. An accepted failure does neither. */
 export function withOpenClaims(
   properties: readonly CampaignProperty[],
   extent: Extent & Pick<JudgedCampaign, 'accepted'>,
 ): CampaignProperty[] {
-  const open = Map.groupBy(openClaims(extent), ({ property }) => property);
+  const open = Map.groupBy(
+    openClaims(extent).filter(({ severity }) => severity !== 'failure'),
+    ({ property }) => property,
+  );
   const violated = new Set(observedViolations(extent).map(({ property }) => property));
   return properties.map((each) => {
     if (violated.has(each.id)) return { ...each, status: 'violated' };

@@ -43,7 +43,7 @@ export interface Claim extends Omit<Finding, 'subjects'> {
   readonly seeds?: readonly (number | string)[];
   /** The id of a property that it leaves undecided, or violates if it is a failure. */
   readonly property?: string;
-  /** Set if it becomes a failure when a variant of its run confirms it. */
+  /** Set if a variant of its run has to confirm it. See {@link suspected}. */
   readonly suspicion?: Suspicion;
 }
 
@@ -124,7 +124,7 @@ export const failure: Reason = (subject, reason, remedy) => ({
   severity: 'failure',
 });
 
-/** Makes a failure a gap until a control run confirms it. It keeps its id. */
+/** Makes a failure a gap until a control run confirms it. It keeps its id. A gap stays one, unless that run refutes it. */
 export function suspected(claim: Claim, property: string, suspicion: Suspicion): Claim {
   return { ...claim, severity: 'gap', scope: 'seeds', property, suspicion };
 }

@@ -21,7 +21,10 @@ export interface OutageFault {
   readonly outlastedBy: Micros;
 }
 
-/** The time from the end of a fault to the next served request. Time in which no client wanted service is not counted. */
+/**
+ * The time from the end of a fault to the next served request. Time in which no client wanted service is not counted. If an
+ * outage follows that lasts to the end of the run, it is the time by which that outage has outlasted the fault.
+ */
 export interface Recovery {
   /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
   readonly fault: string;
@@ -30,6 +33,6 @@ export interface Recovery {
   /** The time at which it ended. */
   readonly from: Micros;
   readonly length: Micros;
-  /** False if the next fault began, or the run ended, before a request was served. The length is then a lower bound. */
+  /** False if the next fault began, or the run ended, before a request was served for good. The length is then a lower bound. */
   readonly isComplete: boolean;
 }

@@ -9,10 +9,21 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isEngineError, isTolerated, parseLoggedError } from '../../runtime/tolerated-errors.ts';
 import { Lacks } from '../caught-refusals.ts';
 import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
-import { trackOperations } from '../ready-made/operations.ts';
+import { kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 
 const INTERNAL_SERVER_ERROR = 500;
+
+/** Captures the name of the function in the first frame of a stack that has a location, unless it is anonymous. */
+const FIRST_FRAME = /\n\s+at (?:async )?(?:.*<anonymous> \(|(.+) \()?[^()\s]+:\d+:\d+/;
+
+/** An error of the language that a program has logged. */
+interface LoggedError {
+  readonly at: Micros;
+  readonly message: string;
+  readonly place: string;
+  readonly functionName: string | undefined;
+}
 
 /**
  * A fault excuses the server errors around it, whatever their cause. But if the project's own code has logged an error of
@@ -24,7 +35,7 @@ export class FaultyCode implements Monitor<ProcessTypes> {
   /** One claim for each such response. */
   readonly claims: Claim[] = [];
   private readonly view: WorldView<ProcessTypes>;
-  private last: { readonly at: Micros; readonly message: string; readonly place: string } | undefined;
+  private last: LoggedError | undefined;
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
@@ -32,10 +43,12 @@ export class FaultyCode implements Monitor<ProcessTypes> {
   }
 
   /** Checks a response that has just arrived. */
-  check(sent: Pick<Operation, 'requestedAt'>, status: number | undefined): void {
+  check(sent: Pick<Operation, 'request' | 'requestedAt'>, status: number | undefined): void {
     const { last } = this;
     if (status !== INTERNAL_SERVER_ERROR || last === undefined || last.at < sent.requestedAt) return;
-    const subject = `the server errors from ${last.place} (${normalizeMessage(last.message)})`;
+    // An id has no line number, so this name tells the handlers of one file apart.
+    const origin = `${last.functionName ?? kindOf(sent.request)} in ${last.place}`;
+    const subject = `the server errors from ${origin} (${normalizeMessage(last.message)})`;
     const remedy = "Fix it, or name the error in the program's option tolerate.";
     const [lacks] = this.parts;
     this.claims.push(
@@ -51,7 +64,7 @@ export class FaultyCode implements Monitor<ProcessTypes> {
     const { message, place } = parseLoggedError(text);
     if (!isEngineError(message) || place === null || place.includes('node_modules')) return;
     if (isTolerated(text, programOf(this.view.state(node))?.invocation.tolerate ?? [])) return;
-    this.last = { at: this.view.now, message, place };
+    this.last = { at: this.view.now, message, place, functionName: FIRST_FRAME.exec(text)?.[1] };
   }
 }
 

@@ -1,6 +1,8 @@
 import type { Claim, Micros } from '../../../../sim/index.ts';
 import { failure, met, seen, suspected } from '../../../../sim/checks/property/claim.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
+import { refusedAfterLostWrite } from '../ready-made/lost-writes.ts';
+import type { LostWrites } from '../ready-made/lost-writes.ts';
 import { formatOperation, kindOf } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END } from '../responses.ts';
@@ -32,15 +34,13 @@ const SINCE_A_FAULT = 'which first came after a fault, and lasted to the end of 
 /**
  * Suspects each status that one kind of request gets for good since a fault, unless the workload causes it by itself
  * in any run. Also records when each status was last seen. `responses` are those to that kind, oldest first.
- *
- * `hasLostStep` says that some kind of request was not served in the end. It may be the one that creates what this kind needs.
  */
-export function lastingRefusals(responses: readonly Completed[], hasLostStep: boolean): readonly Claim[] {
+export function lastingRefusals(responses: readonly Completed[], lost: LostWrites): readonly Claim[] {
   const alike = responses.map(withFailureInBody);
   const kind = kindOf(alike[0]?.request);
   const statuses = new Set(alike.flatMap(({ status = 0 }) => (status >= 400 ? status : [])));
   statuses.delete(TOO_MANY_REQUESTS);
-  const lacksSuccess = !hasLostStep && !alike.some(hasSuccessStatus);
+  const lacksSuccess = !alike.some(hasSuccessStatus);
   const suspicions = [...statuses].flatMap((status) => {
     const isLoss = [...DENIALS, NOT_FOUND].includes(status);
     const cause =
@@ -51,11 +51,16 @@ export function lastingRefusals(responses: readonly Completed[], hasLostStep: bo
       ? 'destroyed a key, a session or data'
       : 'left a lock, a closed connection or half-written data behind';
     const remedy = `A fault may have ${damage}. If that response is meant, say so with the option isServed.`;
-    const claim = suspected(failure(outcomeName(status, kind), SINCE_A_FAULT, remedy), ANSWERS_IN_THE_END, {
-      kind: 'without-faults',
-      contrary: outcomeName(0, kind),
-      since: startOfRefusals(alike, status),
-    });
+    const since = startOfRefusals(alike, status);
+    const suspicion = { kind: 'without-faults', contrary: outcomeName(0, kind), since } as const;
+    const first = alike.find((each) => each.status === status);
+    if (lacksSuccess && first !== undefined && lost.mayExplain(first))
+      return refusedAfterLostWrite(kind, suspicion);
+    const claim = suspected(
+      failure(outcomeName(status, kind), SINCE_A_FAULT, remedy),
+      ANSWERS_IN_THE_END,
+      suspicion,
+    );
     return isLoss ? claim : { ...claim, scope: 'campaign' as const };
   });
   const outcomes = alike.map(({ status = 0, requestedAt }) => seen(outcomeName(status, kind), requestedAt));
@@ -65,7 +70,7 @@ export function lastingRefusals(responses: readonly Completed[], hasLostStep: bo
 /** Like {@link lastingRefusals}, for a system whose option `isServed` has declared which responses are successes. */
 export function lastingUnserved(
   alike: readonly Completed[],
-  hasLostStep: boolean,
+  lost: LostWrites,
   isServed: (response: unknown) => unknown,
 ): readonly Claim[] {
   const kind = kindOf(alike[0]?.request);
@@ -78,10 +83,12 @@ export function lastingUnserved(
   const final = alike.slice(alike.findLastIndex(isSuccess) + 1);
   const [first, last] = [final[0], final.at(-1)];
   if (first === undefined || last === undefined || final.length < MIN_LASTING) return outcomes;
-  if (first === alike[0] && (first.precedesFaults || hasLostStep)) return outcomes;
+  if (first === alike[0] && first.precedesFaults) return outcomes;
   const reason = 'which were not served according to isServed to the end of the run';
   const claim = failure(refusals, reason, `The last one: ${formatOperation(last)}`);
   const suspicion = { kind: 'without-faults', contrary: successes, since: first.requestedAt } as const;
+  if (first === alike[0] && lost.mayExplain(first))
+    return [refusedAfterLostWrite(kind, suspicion), ...outcomes];
   return [suspected(claim, ANSWERS_IN_THE_END, suspicion), ...outcomes];
 }
 
@@ -105,7 +112,8 @@ function withFailureInBody(each: Completed): Completed {
 
 type Cause = 'workload' | 'fault' | null;
 
-function reportsFailure({ status = 0, response }: Completed): boolean {
+/** Whether a response has a successful status, but a body such as `{"ok":false}`. */
+export function reportsFailure({ status = 0, response }: Completed): boolean {
   const { body, result } = Object(response) as Readonly<Record<string, unknown>>;
   const { ok, success, error } = Object(body ?? result) as Readonly<Record<string, unknown>>;
   return status < 400 && (ok === false || success === false || Boolean(error));

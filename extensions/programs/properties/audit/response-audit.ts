@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, formatDuration } from '../../../../sim/index.ts';
-import { failure, gap, seen, warning } from '../../../../sim/checks/property/claim.ts';
+import { failure, gap, met, seen, warning } from '../../../../sim/checks/property/claim.ts';
 import type { Audit, AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
@@ -8,9 +8,16 @@ import { isEngineError } from '../../runtime/tolerated-errors.ts';
 import { Lacks } from '../caught-refusals.ts';
 import { UndisturbedTime } from '../undisturbed-time.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
+import { LostWrites, isGranted, recoveryOf } from '../ready-made/lost-writes.ts';
 import { formatOperation, hasSucceeded, kindOf, trackOperations } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END, isServed, serviceOf } from '../responses.ts';
-import { DENIALS, TOO_MANY_REQUESTS, lastingRefusals, lastingUnserved } from './lasting-refusals.ts';
+import {
+  DENIALS,
+  TOO_MANY_REQUESTS,
+  lastingRefusals,
+  lastingUnserved,
+  reportsFailure,
+} from './lasting-refusals.ts';
 import type { Completed } from './lasting-refusals.ts';
 
 const UNAUTHORIZED = 401;
@@ -22,6 +29,8 @@ export const responseAudit: Audit = (run) => {
   const periods = new ProgramFaultPeriods(view);
   const undisturbed = new UndisturbedTime(view);
   const lacks = new Lacks(view);
+  const { isServed: stated } = definition;
+  const lost = new LostWrites(view, () => undisturbed.hasFault, stated);
   const responses = trackOperations(view, (operation) => () => {
     const { status } = Object(operation.response) as HttpResponse;
     if (isServed(operation.response) === null) return;
@@ -33,20 +42,19 @@ export const responseAudit: Audit = (run) => {
   });
   auditTimeouts(run);
   return {
-    parts: [periods, undisturbed, lacks, responses],
+    parts: [periods, undisturbed, lacks, lost, responses],
     onResult({ properties }) {
       auditLatency(completed, run);
       if (!properties.some(({ id }) => id === ANSWERS_IN_THE_END)) return;
       // That property accepts every status below 500, even one that has replaced a success for good after a fault.
-      const { isServed: stated } = definition;
-      const hasLostStep = lastByKind(completed)
-        .values()
-        .some(({ response }) => isServed(response) === false);
-      for (const alike of Map.groupBy(completed.filter(isPlain), ({ request }) => kindOf(request)).values())
-        for (const each of stated
-          ? lastingUnserved(alike, hasLostStep, stated)
-          : lastingRefusals(alike, hasLostStep))
+      for (const [kind, alike] of Map.groupBy(completed.filter(isPlain), ({ request }) => kindOf(request))) {
+        for (const each of stated ? lastingUnserved(alike, lost, stated) : lastingRefusals(alike, lost))
           claim(each);
+        const granted = alike.filter(
+          (each) => isGranted(each, stated) && (stated !== undefined || !reportsFailure(each)),
+        );
+        if (granted.some(({ precedesFaults }) => !precedesFaults)) claim(met(recoveryOf(kind)));
+      }
       for (const [kind, last] of lastByKind(completed.filter(hasSucceeded)))
         claim(seen(serviceOf(kind), last.requestedAt));
     },

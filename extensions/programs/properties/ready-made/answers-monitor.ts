@@ -33,6 +33,7 @@ import type { Operation } from './operations.ts';
 import { declareWaits, isMeantToWait } from '../declared-waits.ts';
 import { earlyOutage, violationOf } from './request-failures.ts';
 import { ListedRequests } from './listed-requests.ts';
+import { LostWrites } from './lost-writes.ts';
 import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
@@ -125,6 +126,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
   private readonly listed: ListedRequests;
+  private readonly lost: LostWrites;
   /** By kind: the last timed-out request that is to be repeated, until its repetitions are used up. */
   private readonly timedOut = new Map<string, TimedOut>();
   /**
@@ -163,6 +165,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     declareWaits(view, mayWait);
     this.stranded = new StrandedRequests(view, report, promptKinds);
     this.listed = new ListedRequests(view, report);
+    this.lost = new LostWrites(view, () => this.hasFault);
     this.time = new QuietTimer(view, report, quiet);
     this.wait = new RecoveryWait(view, report, {
       id: ANSWERS_IN_THE_END,
@@ -171,6 +174,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     });
     this.parts = [
       this.listed,
+      this.lost,
       trackOperations(view, (operation) => {
         this.stranded.beforeRequest(operation, this.open, this.hasFault);
         return at?.includes(view.name(operation.node)) === false ? null : this.track(operation);
@@ -442,7 +446,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       forbidsJump: hangs(this.view, last),
       setAside: () => this.setAside(last),
       ...(earlier === undefined && {
-        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last)),
+        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last, this.lost)),
       }),
       violation: (waited) =>
         violationOf(

@@ -163,7 +163,8 @@ function timeoutMsOf({ timeout = DEFAULT_TIMEOUT_MS }: HttpRequest): number {
   return typeof timeout === 'number' ? timeout : microsOfText('timeout', timeout, MILLISECOND) / MILLISECOND;
 }
 
-function methodOf({ method, json, body }: HttpRequest): string {
+/** The method with which an HTTP request is sent. */
+export function methodOf({ method, json, body }: HttpRequest): string {
   return method ?? (json === undefined && body === undefined ? 'GET' : 'POST');
 }
 
