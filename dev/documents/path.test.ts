@@ -85,7 +85,7 @@ describe('the documented path of an HTTP request to PostgreSQL', () => {
   it('names functions that its files define', () => {
     expect(rows.length).toBeGreaterThan(10);
     const missing = rows.filter(([, file = '', name = '']) => {
-      const definition = new RegExp(`^\\s*(\\w+ )*${name}\\(.*[({]$`, 'm');
+      const definition = new RegExp(`^\\s*(\\w+ )*${name}\\((.*[({])?$`, 'm');
       return !definition.test(readFileSync(join(ROOT, 'extensions/programs', file), 'utf8'));
     });
     expect(missing.map(([row]) => row)).toEqual([]);

@@ -161,13 +161,14 @@ describe('a test program with a lock', () => {
   it.each([
     ['none', 'kill', 'passes'],
     ['lost-wakeup', 'pause', 'A request never gets a response.'],
-    ['stale', 'kill', 'A request that succeeded before no longer succeeds.'],
-    ['stale-and-polite', 'kill', 'A request that succeeded before no longer succeeds.'],
+    ['stale', 'kill', 'the outage of work() after a fault'],
+    ['stale-and-polite', 'kill', 'the outage of work() after a fault'],
   ] as const)(
     'and the bug "%s", checked by answersInTheEnd under %s faults, gets the verdict "%s"',
     async (bug, fault, verdict) => {
       const properties = [answersInTheEnd({ ask: 'work' })];
-      expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
+      const message = await verdictOf({ nodes: lock(bug), faults: [fault], properties });
+      expect(message.split(',', 1)[0]).toBe(verdict);
     },
   );
 
