@@ -54,7 +54,11 @@ it('hides a token in the path of a request that is left out', () => {
   const resetToken = '9fK2x7Qm4Lp8Zr3Tb6Vw';
   noteCredentials(JSON.stringify({ resetToken }));
   const leftOut = [{ route: `POST /reset/${resetToken}`, cause: '' }];
-  write({ ...guessService(directory), start: 'npm start', leftOut }, { directory, progress: NO_PROGRESS });
+  const workload = { client: {}, requests: [] };
+  write(
+    { ...guessService(directory), start: 'npm start', workload, leftOut },
+    { directory, progress: NO_PROGRESS },
+  );
   const system = readFileSync(join(directory, 'lockstep/system.ts'), 'utf8');
   expect(system).toContain('POST /reset/');
   expect(system).not.toContain(resetToken);
