@@ -10,11 +10,13 @@ describe("from OpenZiti's code: a stale leader responds with 200 for 3 s, so two
           nodes: 3,
           network: '{ latency: 1ms..50ms, clientLatency: 1ms..20ms }',
           workload: '{ clients: 2, rate: 4/s, through: balancer, visits: 20/s }',
+          duration: '150s',
           more: 'balancer: { profile: fast }',
           faults: [
             "{ at: 15s, isolate: '@leader', for: 15s }",
-            "{ at: 45s, pause: { node: '@leader', for: 8s } }",
-            "{ at: 65s, isolate: '@leader', for: 10s }",
+            // A woken leader meets a health check before its timer only after about one pause in five.
+            ...[45, 60, 75, 90, 105].map((at) => `{ at: ${at}s, pause: { node: '@leader', for: 8s } }`),
+            "{ at: 125s, isolate: '@leader', for: 10s }",
           ],
         },
         seed,
