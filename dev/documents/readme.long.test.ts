@@ -32,6 +32,6 @@ it("the README's failure shrinks, replays and is fixed as described", async () =
     fixed: 0,
   });
   await expectTranscripts('README.md', {
-    'the stale status': excerpts(found.stdout, /^VIOLATED[^]*?actual .*/m, /^Shrunk to .*/m),
+    'the stale status': excerpts(found.stdout, /^VIOLATED[^]*?actual .*/m, /^Shrunk to .* runs/m),
   });
 });

@@ -116,7 +116,7 @@ export const GAPS: Record<string, Case> = {
     scenario: stating('at: 1s, crash: a, onSave: 1'),
     says: 'its trigger never came',
   },
-  'a fault that waits for a message in vain': {
+  'a fault that waits for a message that is never sent': {
     wrong: "...machines, messageKinds: ['ping']",
     scenario: stating('at: 1s, after: ping, crash: a'),
     says: 'the state that it waits for never came',
