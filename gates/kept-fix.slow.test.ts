@@ -59,7 +59,7 @@ function keptTest(system: string, scenario: string): Promise<string | null> {
   return runGate(scenario, { runs: 1, requireComplete: true, shrinkFor: '1ms' }, overrides, location);
 }
 
-const shrunkOf = (seed: number): string => pathOf(`reports/out/serials-${seed}/scenario.yaml`);
+const shrunkOf = (seed: number | string): string => pathOf(`reports/out/serials-${seed}/scenario.yaml`);
 
 beforeAll(async () => {
   vi.spyOn(console, 'log').mockReturnValue();
@@ -218,8 +218,11 @@ export default defineSystem({
 });`;
 
 it('a fix of a failure that none of 20 nearby runs has is confirmed by as many more as its rate needs', async () => {
-  await run(timedIf('delay > 99000'), '--system', './serials.ts', '--seed', '163');
-  const replay = ['replay', 'reports/out/serials-163/shrunk/trace.jsonl'];
+  const rare = timedIf('delay > 99000');
+  writeFileSync(pathOf('serials.ts'), rare);
+  const seed = await sandbox.failingSeed(createBackend(sandbox.host()), '--system', './serials.ts');
+  await run(rare, '--system', './serials.ts', '--seed', seed);
+  const replay = ['replay', `reports/out/serials-${seed}/shrunk/trace.jsonl`];
 
   const right = await run(timedIf('false'), ...replay);
   const moved = await run(timedIf('delay < 1000'), ...replay);
@@ -228,8 +231,8 @@ it('a fix of a failure that none of 20 nearby runs has is confirmed by as many m
   expect(runs).toBeGreaterThan(20);
   expect(right).toMatchObject({ verdict: 'passed', recheck: { runs: Math.ceil((3 * runs) / failures) } });
   expect(moved.verdict).toBe('violated');
-  expect(await keptTest(timedIf('false'), shrunkOf(163))).toBeNull();
-  expect(await keptTest(timedIf('delay < 1000'), shrunkOf(163))).toContain('VIOLATED');
+  expect(await keptTest(timedIf('false'), shrunkOf(seed))).toBeNull();
+  expect(await keptTest(timedIf('delay < 1000'), shrunkOf(seed))).toContain('VIOLATED');
 });
 
 it('a system without faults gets larger clusters too', async () => {

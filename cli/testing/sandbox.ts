@@ -79,6 +79,15 @@ export class Sandbox {
     return command(argv, this.host(), backend, EXTENSIONS);
   }
 
+  /** Searches for the first seed that fails with these options, so that no test needs to know what a seed draws. */
+  async failingSeed(backend: SimulationBackend, ...argv: string[]): Promise<string> {
+    const search = ['--seeds', '1..2000', '--until-failure', '--no-shrink', '--jobs', '1', '--json'];
+    await this.run(backend, ...argv, ...search, '--out', 'search');
+    const [first] = (JSON.parse(this.stdout) as { failures: { seed: number }[] }).failures;
+    if (first === undefined) throw new Error(`no seed fails with ${argv.join(' ')}`);
+    return String(first.seed);
+  }
+
   /** Simulates Ctrl-C. Returns whether the command was listening for it. */
   pressCtrlC(): boolean {
     this.interrupt?.();

@@ -50,7 +50,7 @@ it('a search does not count the failure of a property that it has not selected',
 
 it('the command mutants finds a known bug', () => {
   using out = mkdtempDisposableSync(join(tmpdir(), 'lockstep-mutants-'));
-  const options = ['--only', 'no-noop', '--seeds', '1..5', '--jobs', '1', '--json'];
+  const options = ['--only', 'no-noop', '--seeds', '1..200', '--jobs', '1', '--json'];
 
   const { stdout } = spawnSync(process.execPath, [LAUNCHER, 'sim', 'mutants', ...options], {
     cwd: out.path,

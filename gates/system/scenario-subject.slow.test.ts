@@ -22,15 +22,20 @@ function said(
 
 describe('a gate over a scenario', () => {
   it('requires no property to be exercised if it has a single run, as a regression test does', async () => {
-    expect(await said('swarm', { runs: 1, seed: 42 })).toBeNull();
-    const exercise = ['election-contested'];
-    expect(await said('swarm', { runs: 1, seed: 42, exercise })).toContain(
-      ' election-contested was never exercised',
+    const sandbox = new Sandbox();
+    onTestFinished(() => sandbox.remove());
+    // Nobody contests the election of a single node.
+    const alone = join(sandbox.directory, 'alone.yaml');
+    writeFileSync(
+      alone,
+      'name: alone\nsummary: one node\ncluster: { nodes: 1 }\nduration: 20s\nproperties: all\nexercise: [election-contested]\n',
     );
+    const complaint = ' election-contested was never exercised';
+
+    expect(await said(alone, { runs: 1 })).toBeNull();
+    expect(await said(alone, { runs: 1, exercise: ['election-contested'] })).toContain(complaint);
     // A single run that comes from the environment does not make it a regression test.
-    expect(await said('swarm', { runs: 9, seed: 42 }, 1)).toContain(
-      ' election-contested was never exercised',
-    );
+    expect(await said(alone, { runs: 9 }, 1)).toContain(complaint);
   });
 
   it('finds the scenario file beside the test', async () => {

@@ -15,6 +15,8 @@ afterEach(() => sandbox.remove());
 
 const read = (path: string): string => readFileSync(join(sandbox.directory, path), 'utf8');
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+const failingSeed = (system: string) =>
+  sandbox.failingSeed(createBackend(sandbox.host()), '--system', system);
 
 function write(files: Record<string, string>): void {
   for (const [path, text] of Object.entries(files)) {
@@ -29,7 +31,10 @@ describe('--keep', () => {
 
   it('stores a scenario that fails from its new folder until the bug is fixed', async () => {
     write({ "ann's #1/tickets.ts": buggy });
-    expect(await run('--system', "ann's #1/tickets.ts", '--seeds', '43..43', '--keep', '--json')).toBe(1);
+    const seed = await failingSeed("ann's #1/tickets.ts");
+    expect(
+      await run('--system', "ann's #1/tickets.ts", '--seeds', `${seed}..${seed}`, '--keep', '--json'),
+    ).toBe(1);
     const { failures } = JSON.parse(sandbox.stdout) as { failures: { shrunk: { kept: KeptTest } }[] };
     const { scenario = '', test = '' } = failures[0]?.shrunk.kept ?? {};
     expect(dirname(scenario)).toBe("ann's #1/regressions");
@@ -41,9 +46,10 @@ describe('--keep', () => {
 
   it('stores a shrunk scenario whose bug is already fixed', async () => {
     write({ 'tickets.ts': buggy });
-    await run('--system', 'tickets.ts', '--seed', '43');
+    const seed = await failingSeed('tickets.ts');
+    await run('--system', 'tickets.ts', '--seed', seed);
     write({ 'tickets.ts': fixed });
-    expect(await run('--scenario', 'reports/out/tickets-43/scenario.yaml', '--keep')).toBe(0);
+    expect(await run('--scenario', `reports/out/tickets-${seed}/scenario.yaml`, '--keep')).toBe(0);
     const [, scenario = ''] = /^ {2}scenario +(regressions\/.*)$/m.exec(sandbox.stdout) ?? [];
     write({ 'tickets.ts': buggy });
     expect(await run('--scenario', scenario)).toBe(1);
@@ -51,7 +57,7 @@ describe('--keep', () => {
 
   it('writes nothing if a generated run passes', async () => {
     write({ 'tickets.ts': fixed });
-    expect(await run('--system', 'tickets.ts', '--seed', '43', '--keep')).toBe(0);
+    expect(await run('--system', 'tickets.ts', '--seed', '1', '--keep')).toBe(0);
     expect(existsSync(join(sandbox.directory, 'regressions'))).toBe(false);
   });
 

@@ -5,8 +5,6 @@ import { releasedText } from '../../dev/released/testing/released-project.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-const SHRUNK = './reports/out/tickets-37/scenario.yaml';
-
 it('a shrunk scenario from an older release still fails, although its duration now ends before the wrong response', async () => {
   const sandbox = new Sandbox();
   for (const file of ['server.ts', 'server-system.ts'])
@@ -27,16 +25,18 @@ it('a shrunk scenario fails again without any option', async () => {
   const sandbox = new Sandbox();
   const backend = createBackend(sandbox.host());
   writeFileSync(join(sandbox.directory, 'tickets.ts'), releasedText('tickets.ts'));
-  expect(await sandbox.run(backend, '--system', './tickets.ts', '--seed', '37', '--quiet')).toBe(1);
-  const text = readFileSync(join(sandbox.directory, SHRUNK), 'utf8');
+  const failing = await sandbox.failingSeed(backend, '--system', './tickets.ts');
+  await sandbox.run(backend, '--system', './tickets.ts', '--seed', failing, '--quiet');
+  const shrunk = `./reports/out/tickets-${failing}/scenario.yaml`;
+  const text = readFileSync(join(sandbox.directory, shrunk), 'utf8');
   const seed = /^seed: (\d+)$/m.exec(text)?.[1] ?? 'none';
-  expect(await sandbox.run(backend, '--scenario', SHRUNK, '--quiet')).toBe(1);
+  expect(await sandbox.run(backend, '--scenario', shrunk, '--quiet')).toBe(1);
   expect(sandbox.stdout).toContain(`tickets-shrunk, seed ${seed} `);
-  await sandbox.run(backend, '--scenario', SHRUNK, '--seed', '99', '--quiet');
+  await sandbox.run(backend, '--scenario', shrunk, '--seed', '99', '--quiet');
   expect(sandbox.stdout).toContain('tickets-shrunk, seed 99 ');
   // The scenario as the first release wrote it.
-  writeFileSync(join(sandbox.directory, SHRUNK), text.replace(/^(seed|shrunkWith):.*\n( .*\n)*/gm, ''));
-  await sandbox.run(backend, '--scenario', SHRUNK);
-  expect(sandbox.stdout).toContain(`--seeds 1..60 --scenario ${SHRUNK}`);
+  writeFileSync(join(sandbox.directory, shrunk), text.replace(/^(seed|shrunkWith):.*\n( .*\n)*/gm, ''));
+  await sandbox.run(backend, '--scenario', shrunk);
+  expect(sandbox.stdout).toContain(`--seeds 1..60 --scenario ${shrunk}`);
   sandbox.remove();
 });

@@ -6,8 +6,6 @@ import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../../examples/lock.ts', import.meta.url));
-/** The first seed that finds the bug of the example: a crash makes the keeper forget who has the lock. */
-const TRACE = 'reports/out/lock-4/trace.jsonl';
 
 let sandbox: Sandbox;
 
@@ -21,11 +19,17 @@ afterEach(() => {
 });
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
-const failed = (): Promise<number> => run('--system', './lock.ts', '--seed', '4', '--no-shrink');
+
+/** Returns the trace of a run in which a crash makes the keeper forget who has the lock. */
+async function failure() {
+  const seed = await sandbox.failingSeed(createBackend(sandbox.host()), '--system', './lock.ts');
+  await run('--system', './lock.ts', '--seed', seed, '--no-shrink');
+  return `reports/out/lock-${seed}/trace.jsonl`;
+}
 
 it('names the fault that decided a failure, and shows it on a page', async () => {
-  expect(await failed()).toBe(1);
-  expect(await run('why', TRACE, '--report', '--json')).toBe(0);
+  const trace = await failure();
+  expect(await run('why', trace, '--report', '--json')).toBe(0);
   const { events, rise, curve, page } = JSON.parse(sandbox.stdout) as {
     events: { first: { n: number; words: string }; last: { n: number } };
     rise: { after: number; runs: number; failed: number }[];
@@ -45,22 +49,22 @@ it('names the fault that decided a failure, and shows it on a page', async () =>
 });
 
 it('gives a range of events if time runs out', async () => {
-  expect(await failed()).toBe(1);
+  const trace = await failure();
   sandbox.tickMs = 100;
-  expect(await run('why', TRACE, '--for', '5s')).toBe(0);
+  expect(await run('why', trace, '--for', '5s')).toBe(0);
   expect(sandbox.stdout).toMatch(
-    /^DECIDED {2}events [\d,]+ to [\d,]+ of .*lock, seed 4\n {2}event .*\n {2}before {5}violated in /,
+    /^DECIDED {2}events [\d,]+ to [\d,]+ of .*lock, seed \d+\n {2}event .*\n {2}before {5}violated in /,
   );
-  expect(sandbox.stdout).toContain(`why ${TRACE} --report\n`);
+  expect(sandbox.stdout).toContain(`why ${trace} --report\n`);
 });
 
 it('rejects a passing run, and a run that no longer reproduces', async () => {
+  const trace = await failure();
+  const module = join(sandbox.directory, 'lock.ts');
+  writeFileSync(module, readFileSync(module, 'utf8').replace('saves: false', 'saves: true'));
+  expect(await run('why', trace)).toBe(3);
+  expect(sandbox.stderr).toContain('the code has changed');
   expect(await run('--system', './lock.ts', '--seed', '1', '--trace')).toBe(0);
   expect(await run('why', 'reports/out/lock-1/trace.jsonl')).toBe(2);
   expect(sandbox.stderr).toContain('this run violates nothing');
-  expect(await failed()).toBe(1);
-  const module = join(sandbox.directory, 'lock.ts');
-  writeFileSync(module, readFileSync(module, 'utf8').replace('saves: false', 'saves: true'));
-  expect(await run('why', TRACE)).toBe(3);
-  expect(sandbox.stderr).toContain('the code has changed');
 });

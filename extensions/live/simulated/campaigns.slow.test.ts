@@ -13,37 +13,23 @@ function controllersWith(settings: Record<string, number>) {
   return system;
 }
 
-it.each([
-  { name: 'whole controllers', system: controllersWith({ watched: 0 }), seeds: [1, 13] },
-  { name: 'services on lockstep/raft', system: members, seeds: [2, 4, 21] },
-])(
-  '$name survive the faults of a few seeds, and then serve through each member',
-  async ({ system, seeds }) => {
-    for (const seed of seeds) {
-      const { violation, properties } = await runSystem(system, seed);
-      const checked = properties.filter(({ exercised }) => exercised > 0).map(({ id }) => id);
-      expect(violation, `seed ${seed}`).toBeNull();
-      expect(checked, `seed ${seed}`).toEqual(
-        expect.arrayContaining(['each-member-serves', 'acknowledged-is-kept']),
-      );
-    }
-  },
-);
+const SERVING = ['each-member-serves', 'acknowledged-is-kept'];
+const OPERATED = ['majority-serves', 'acknowledged-is-kept'];
 
 it.each([
-  { name: 'whole controllers', system: operatedControllers },
-  { name: 'services on lockstep/raft', system: operatedMembers },
-])("$name keep their writes and their service through an operator's drawn actions", async ({ system }) => {
-  const { violation, properties } = await runSystem(system, 1);
-  const checked = properties.filter(({ exercised }) => exercised > 0).map(({ id }) => id);
-  expect(violation).toBeNull();
-  expect(checked).toEqual(expect.arrayContaining(['majority-serves', 'acknowledged-is-kept']));
-});
+  { name: 'whole controllers', system: controllersWith({ watched: 0 }), properties: SERVING },
+  { name: 'services on lockstep/raft', system: members, properties: SERVING },
+  { name: 'operated controllers', system: operatedControllers, properties: OPERATED },
+  { name: 'operated services on lockstep/raft', system: operatedMembers, properties: OPERATED },
+  { name: 'watched controllers', system: controllersWith({ watched: 1 }), properties: WATCHED_PROPERTIES },
+])('$name pass the seeds that it takes to exercise their properties', async ({ system, properties }) => {
+  const unchecked = new Set(properties);
 
-it('watched controllers keep the four documented promises, and each is exercised', async () => {
-  const { violation, properties } = await runSystem(controllersWith({ watched: 1 }), 2);
-  expect(violation).toBeNull();
-  expect(properties.filter(({ exercised }) => exercised > 0).map(({ id }) => id)).toEqual(
-    expect.arrayContaining(WATCHED_PROPERTIES),
-  );
+  for (let seed = 1; seed <= 20 && unchecked.size > 0; seed += 1) {
+    const run = await runSystem(system, seed);
+    expect(run.violation, `seed ${seed}`).toBeNull();
+    for (const { id, exercised } of run.properties) if (exercised > 0) unchecked.delete(id);
+  }
+
+  expect([...unchecked]).toEqual([]);
 });
