@@ -130,7 +130,7 @@ describe('the launched command', () => {
     },
   );
 
-  it('gives the same campaign with two threads as with one, including files and a known bug', async () => {
+  it('gives the same campaign with two threads as with one, including files and a mutant', async () => {
     const argv = ['--seeds', '1..12', '--mutant', 'append-without-skip', '--duration', '30s', '--json'];
     const timeless = (text: string): unknown => {
       const { eventsPerSecond, virtualPerReal, ...rest } = campaignDocumentSchema.parse(JSON.parse(text));
@@ -148,7 +148,7 @@ describe('the launched command', () => {
     rmSync(join(directory, 'reports'), { recursive: true });
     const many = await launched([...argv, '--jobs', '2']);
     expect(alone.stderr).toMatch(
-      /^note: append-without-skip is a known bug of another scenario.*\n.*swarm runs instead, under the name chaos\.\n$/,
+      /^note: append-without-skip is a mutant of another scenario.*\n.*swarm runs instead, under the name chaos\.\n$/,
     );
     expect(many.code).toBe(1);
     expect(many.stderr).toEqual(alone.stderr);

@@ -89,7 +89,12 @@ it.each([
     'violated',
     /one\smore\sfault/,
   ],
-  ['a fix that never responds', systemWith(SAVE), 'incomplete', /are not served[^]*delete the kept test/],
+  [
+    'a fix that never responds',
+    systemWith(SAVE),
+    'incomplete',
+    /are not served[^]*delete the regression test/,
+  ],
   [
     'a fix that the fault misses',
     systemWith(SAVE + RESPOND).replace('nodes:', 'atMost: { down: 0 }, nodes:'),

@@ -28,14 +28,14 @@ export const EXAMPLES = withActualCommand(`Examples:
                                                    test your controllers' settings
   npm run -s sim -- --seeds 1..200 --json          machine-readable output
   npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/results.md)
-  npm run sim -- --seeds 1..50 --mutant no-noop    check that a known bug is found
+  npm run sim -- --seeds 1..50 --mutant no-noop    check that a mutant is found
 
 When a property is violated, Lockstep prints the expected and actual values, the events that led to
 the violation and the replay command, and saves the report and the trace in reports/out.
 
 Exit codes:
   0  nothing was violated
-  1  a property was violated, a replay reproduced a violation, mutants missed a known bug, or a
+  1  a property was violated, a replay reproduced a violation, mutants missed a bug, or a
      history is not linearizable
   2  an option, a scenario, a configuration, a trace or a history was invalid, or a file could not
      be written

@@ -67,7 +67,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--upgrade-from <REF>',
         "start with the programs or controllers of this git tag or commit, and upgrade them to the working tree's (see docs/your-code/upgrades.md)",
       ),
-      new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
+      new Option('--mutant <ID>', 'put this bug into the code (see list mutants)'),
     ],
     'Options for campaigns:': [
       new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),

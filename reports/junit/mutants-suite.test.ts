@@ -19,7 +19,7 @@ const summary: MutantsSummary = {
   realMs: 90_000,
 };
 
-describe('the JUnit suite of a search for known bugs', () => {
+describe('the JUnit suite of a search for mutants', () => {
   it('passes a bug that is found, and fails one that is missed', async () => {
     const xml = junitDocument([mutantsSuite(summary, [])]);
     expect(await schemaErrors(xml)).toEqual([]);
@@ -44,7 +44,7 @@ describe('the JUnit suite of a search for known bugs', () => {
       'apply-twice': 'skipped',
     });
     expect(testCase(xml, 'completed').children[0]?.attributes['message']).toBe(
-      'interrupted after 2 of 3 known bugs',
+      'interrupted after 2 of 3 mutants',
     );
   });
 });

@@ -8,14 +8,14 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 
 /**
- * Converts a search for known bugs to a JUnit suite, with one case for each bug, which fails if the bug was
+ * Converts a search for mutants to a JUnit suite, with one case for each bug, which fails if the bug was
  * missed. `untried` lists the bugs that were not reached before an interruption.
  */
 export function mutantsSuite(summary: MutantsSummary, untried: readonly string[]): JunitSuite {
   const { seeds, findings, realMs } = summary;
   const found = findings.filter(({ first }) => first !== null);
   const cut = untried.length > 0 || summary.interrupted === true;
-  const message = `interrupted after ${count(findings.length)} of ${count(findings.length + untried.length)} known bugs`;
+  const message = `interrupted after ${count(findings.length)} of ${count(findings.length + untried.length)} mutants`;
   const text =
     untried.length > 0
       ? 'The others were not tried.'

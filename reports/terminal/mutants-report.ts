@@ -16,7 +16,7 @@ const LAYOUT = [
   { title: 'Caught by', align: 'left' },
 ] as const;
 
-/** The results of a search for known bugs, as lines: a table, and the missed bugs. */
+/** The results of a search for mutants, as lines: a table, and the missed bugs. */
 export function mutantsReport(
   { seeds, findings, realMs, interrupted }: MutantsSummary,
   quiet: boolean,
@@ -26,7 +26,7 @@ export function mutantsReport(
   const rows = findings.map((finding): Cell[] => rowOf(finding, paint));
   const good = interrupted === true ? paint.yellow('INTERRUPTED') : paint.green('FOUND');
   const label = missed.length === 0 ? good : paint.red('MISSED');
-  const bugs = interrupted === true ? 'known bugs that were tried' : 'known bugs';
+  const bugs = interrupted === true ? 'mutants that were tried' : 'mutants';
   const range = `seeds ${count(seeds.from)}..${count(seeds.to)}, ${duration(realMs)}`;
   const verdict = `${label}  ${count(findings.length - missed.length)} of ${count(findings.length)} ${bugs} are found (${range})`;
   if (quiet) return [verdict];

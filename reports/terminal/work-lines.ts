@@ -39,7 +39,7 @@ export function workLines(measures: Readonly<Record<string, Measure>>): string[]
   const runs = dry.n === 1 ? '' : ` in ${formatCount(dry.right, 'run')}`;
   return [
     ...(written.length > 0 ? wrapAtCommas(written.join(', '), SUMMARY_WIDTH) : []),
-    ...(trials.n > 0 ? [`${count(trials.right)} of ${formatCount(trials.n, 'trial')} fired`] : []),
+    ...(trials.n > 0 ? [`${count(trials.right)} of ${formatCount(trials.n, 'targeted fault')} fired`] : []),
     ...(dry.right > 0
       ? wrapHanging(
           `the workload ran dry${runs}: in the second half of the faults, no request wrote anything new. For new keys, put {unique} into the requests.`,

@@ -8,7 +8,7 @@ import type { JudgedCampaign } from './campaign-verdict.ts';
 export const THE_FIX = 'the fix';
 
 const RETIRE =
-  'If the fix is meant to remove this situation, run new seeds, and delete the kept test. To renew it instead, put the bug back, and run a failing seed with --keep.';
+  'If the fix is meant to remove this situation, run new seeds, and delete the regression test. To renew it instead, put the bug back, and run a failing seed with --keep.';
 
 /** Returns the reason why a check without a failing run does not confirm a fix. The list is empty if it does. */
 export function fixDoubts(report: RecheckReport): readonly Claim[] {

@@ -4,11 +4,11 @@ import { expectBundledWith, expectMutants } from './expect-mutants.ts';
 
 const ALL = [{ id: 'stale-read' }, { id: 'double-vote' }];
 
-it('selects known bugs by id, and suggests only a similar one', () => {
+it('selects mutants by id, and suggests only a similar one', () => {
   expect([null, ['double-vote']].map((ids) => expectMutants(ids, '--only', ALL))).toEqual([ALL, [ALL[1]]]);
   expect(() => expectMutants(['stale-raed'], '--only', ALL)).toThrow('did you mean stale-read?');
   expect(() => expectMutants(['xyz'], '--only', ALL)).toThrow(/see .* list mutants/);
-  expect(() => expectMutants(null, '--only', [])).toThrow('--only: there are no known bugs here');
+  expect(() => expectMutants(null, '--only', [])).toThrow('--only: there are no mutants here');
 });
 
 it('rejects a program that was not built with the requested bug', () => {

@@ -7,9 +7,9 @@ import type { RunOptions } from './run-request.ts';
 import type { OpenTrace, SimulationBackend } from './simulation-backend.ts';
 
 /**
- * Returns the known bugs with the given ids, or all of them if `ids` is null.
+ * Returns the mutants with the given ids, or all of them if `ids` is null.
  *
- * @throws {CommandError} of kind `usage` if an id is unknown, or if there are no known bugs, as in an
+ * @throws {CommandError} of kind `usage` if an id is unknown, or if there are no mutants, as in an
  *   installed package
  */
 export function expectMutants<M extends Pick<Mutant, 'id'>>(
@@ -18,7 +18,7 @@ export function expectMutants<M extends Pick<Mutant, 'id'>>(
   all: readonly M[],
 ): readonly M[] {
   if (all.length === 0) {
-    throw new CommandError('usage', `${option}: there are no known bugs here`, {
+    throw new CommandError('usage', `${option}: there are no mutants here`, {
       notes: [
         'Your own system names their folder in knownBugs.',
         "Those of Lockstep's own cluster change its sources, which an installed package does not have: clone the repository.",
@@ -39,7 +39,7 @@ export function expectMutants<M extends Pick<Mutant, 'id'>>(
 }
 
 /**
- * Opens the trace of a request, with the known bug that it names.
+ * Opens the trace of a request, with the mutant that it names.
  *
  * @throws {CommandError} as {@link SimulationBackend.openTrace} does, or if the bug is not in the code
  */
@@ -55,7 +55,7 @@ export async function openTrace(
 }
 
 /**
- * Checks that this program was bundled with the requested known bug. The bundle is built before the options
+ * Checks that this program was bundled with the requested mutant. The bundle is built before the options
  * are parsed.
  *
  * @throws {CommandError} of kind `usage` if there is no such bug, or `internal` if the bundle does not
@@ -77,9 +77,9 @@ export function expectBundledWith(
 }
 
 /**
- * Returns the backend of the system that a request names, and a host that says which known bug its code has.
+ * Returns the backend of the system that a request names, and a host that says which mutant its code has.
  *
- * @throws {CommandError} if the system cannot be loaded, or the known bug does not exist
+ * @throws {CommandError} if the system cannot be loaded, or the mutant does not exist
  */
 export async function openSystemOf<H extends Host>(
   {

@@ -87,7 +87,7 @@ describe('the default scenario', () => {
     expect(sandbox.stdout).toMatch(/– status convergence +not exercised/);
   });
 
-  it("is replaced by a known bug's scenario, or by the fallback if the options do not fit that one", () => {
+  it("is replaced by a mutant's scenario, or by the fallback if the options do not fit that one", () => {
     sandbox.mutant = 'join-reservation-leaks';
     expect(open('chaos').name).toBe('chaos');
     expect(planOf('chaos')).toEqual(planOf('two-clusters-one-node'));
@@ -96,7 +96,7 @@ describe('the default scenario', () => {
     expect(planOf('chaos', { properties: ['evicts'] })).toEqual(planOf('swarm'));
   });
 
-  it('stays if it is named beside a known bug of another scenario', () => {
+  it('stays if it is named beside a mutant of another scenario', () => {
     sandbox.mutant = 'join-reservation-leaks';
     const { keepsScenario } = sharedOptionsOf({ scenario: 'chaos', mutant: sandbox.mutant });
     expect(planOf('chaos', { keepsScenario })).toEqual(planOf(DEFAULT_FILE));

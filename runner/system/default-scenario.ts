@@ -14,11 +14,11 @@ export interface ChosenScenario {
 }
 
 /**
- * Chooses the scenario that runs under the default's name. With a known bug, that is the scenario that finds
+ * Chooses the scenario that runs under the default's name. With a mutant, that is the scenario that finds
  * the bug, unless the user has named the default. With options that the default does not support, it is a
  * fallback that accepts any. The name stays, because scripts find the output by it.
  *
- * @param root the directory to which the scenario paths of known bugs are relative
+ * @param root the directory to which the scenario paths of mutants are relative
  */
 export function defaultScenario(
   given: ScenarioChanges,
@@ -39,7 +39,7 @@ export function defaultScenario(
   if (mutant !== undefined && mutant.scenario !== name && given.keepsScenario !== true) {
     const own = read(mutant.scenario);
     return form.complaintAbout(own, choices) === null
-      ? instead(own, `${mutant.id} is a known bug of another scenario than the default`)
+      ? instead(own, `${mutant.id} is a mutant of another scenario than the default`)
       : instead(read(fallback), `the options do not fit ${own.name}, which finds ${mutant.id}`);
   }
   const scenario = read(name);

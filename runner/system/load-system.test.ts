@@ -55,7 +55,7 @@ it.each([
   });
 });
 
-it('applies the patches of a known bug in turn, if each matches once', async () => {
+it('applies the patches of a mutant in turn, if each matches once', async () => {
   const bug = (id: string, ...pairs: string[][]) => ({
     id,
     patches: pairs.map(([find, replace]) => ({ file: 'flow.ts', find, replace })),
@@ -107,7 +107,7 @@ it.each([
   ],
   // A byte order mark is no mistake, so this file gets as far as its patch.
   ['\ufeff{ "id": "a", "patches": [{ "file": "own.ts", "find": "§", "replace": "" }] }', '0 matches of §'],
-])("reports the known bug %s as the user's mistake", async (text, message) => {
+])("reports the mutant %s as the user's mistake", async (text, message) => {
   const directory = temporaryProject({ 'own.ts': systemWith(`knownBugs: 'bugs'`), 'bugs/a.json': text });
   await expect(loadSystem('own.ts', directory, 'a')).rejects.toMatchObject({
     kind: 'system',

@@ -28,13 +28,13 @@ export function scenariosOf(
     });
 }
 
-/** A known bug as its JSON file states it. */
+/** A mutant as its JSON file states it. */
 type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
 
 /**
- * The known bugs of the folder that the system names, by the paths of their files.
+ * The mutants of the folder that the system names, by the paths of their files.
  *
- * @throws {CommandError} of kind `system` if a file cannot be read, or is no known bug
+ * @throws {CommandError} of kind `system` if a file cannot be read, or is no mutant
  */
 export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<string, StatedBug> {
   const { path, system } = loaded;
@@ -47,7 +47,7 @@ export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<str
       try {
         return [file, parseBug(readInputFile(resolve(directory, file), MAX_YAML_BYTES).toString())];
       } catch (error) {
-        throw new CommandError('system', `cannot read the known bug: ${reasonOf(error)}`, {
+        throw new CommandError('system', `cannot read the mutant: ${reasonOf(error)}`, {
           position: { file },
         });
       }
@@ -55,7 +55,7 @@ export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<str
   );
 }
 
-/** Parses the file of a known bug, and throws an error that says what it lacks. */
+/** Parses the file of a mutant, and throws an error that says what it lacks. */
 function parseBug(text: string): StatedBug {
   const bug: unknown = JSON.parse(text);
   const hasString = (value: unknown, key: string): boolean =>
@@ -72,7 +72,7 @@ function parseBug(text: string): StatedBug {
 }
 
 /**
- * Returns a system's known bugs, each with the scenario that should find it. A bug that names no scenario
+ * Returns a system's mutants, each with the scenario that should find it. A bug that names no scenario
  * uses generated runs.
  *
  * @throws {CommandError} of kind `system` if a bug names a scenario that cannot run the system

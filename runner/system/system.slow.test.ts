@@ -176,7 +176,7 @@ describe('a system of the user’s own', () => {
       /^error: --scenario cannot be used with --system\n.*--scenario FILE is enough/,
     );
     expect(await lock('--mutant', 'no-noop')).toBe(2);
-    expect(sandbox.stderr).toMatch(/^error: --mutant: there are no known bugs here\n.*knownBugs/);
+    expect(sandbox.stderr).toMatch(/^error: --mutant: there are no mutants here\n.*knownBugs/);
     expect(await run('--system', 'raft')).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: --system takes the path of a TypeScript or JavaScript module/);
   });

@@ -55,7 +55,7 @@ export interface DocumentedInput {
   readonly plan: FaultPlan;
   /** The run's features of the default scenario, such as `eviction`. If absent, the seed generates no faults at all. */
   readonly features?: readonly string[];
-  /** Whether a run with `features` has the trials of the default scenario. Default: false. */
+  /** Whether a run with `features` has the targeted faults of the default scenario. Default: false. */
   readonly trials?: boolean;
 }
 

@@ -18,7 +18,7 @@ const ABOUT: Readonly<Record<string, string>> = {
   'raft-safety':
     'These properties check figure 3 of the Raft paper and its lemmas, over the whole history and not only at one instant. Some use ghost state, and so find a bug long before data is lost: they compare what a node believes with what only the checker can see. States are _released_ states: those after steps whose saves are durable, so that a vote or entry lost with its unsynced save in a crash never happened.',
   steps:
-    'One table of rules about single steps. A step is a message, a timer, a request or a start, with the states before and after it and all that the member sends and sets. A rule finds a bug in the first step that goes wrong, also where harm would need a rare coincidence. A known bug breaks each rule.\n\nNine in ten steps repeat a routine, such as a heartbeat or the next write in order. Of each routine the first few steps are checked after every change of the conditions, or of the leader or the role of the member. All other steps are always checked.',
+    'One table of rules about single steps. A step is a message, a timer, a request or a start, with the states before and after it and all that the member sends and sets. A rule finds a bug in the first step that goes wrong, also where harm would need a rare coincidence. A mutant breaks each rule.\n\nNine in ten steps repeat a routine, such as a heartbeat or the next write in order. Of each routine the first few steps are checked after every change of the conditions, or of the leader or the role of the member. All other steps are always checked.',
   'catching-up':
     'Only these two nodes have to work, not a majority: the leader has already committed the entries that the member lacks.',
   'client-operations':

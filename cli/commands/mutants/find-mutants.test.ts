@@ -52,7 +52,7 @@ describe('mutants', () => {
       '--seeds 1..3 --jobs 1 --json --no-shrink',
     ]);
     expect(sandbox.stdout).toMatch(/no-noop +found +calm +3 +20 % +1,003 +recovers/);
-    expect(sandbox.stdout).toContain('FOUND  2 of 2 known bugs are found (seeds 1..10');
+    expect(sandbox.stdout).toContain('FOUND  2 of 2 mutants are found (seeds 1..10');
   });
 
   it('counts violations of the properties that should find the bug, and not crashes', async () => {
@@ -71,7 +71,7 @@ describe('mutants', () => {
     const says = (argv: readonly string[]): string => campaignOf(...(argv.includes('no-noop') ? [1] : []));
     expect(await run(says, '--seeds', '1..4')).toBe(1);
     expect(sandbox.stdout).toMatch(/vote-twice +missed +chaos +0 %/);
-    expect(sandbox.stdout).toContain('MISSED  1 of 2 known bugs are found');
+    expect(sandbox.stdout).toContain('MISSED  1 of 2 mutants are found');
     expect(sandbox.stdout).toContain('vote-twice: A voter votes twice in a term.');
   });
 
@@ -85,7 +85,7 @@ describe('mutants', () => {
       'Seed 2 violates no-crash',
     ],
   ])(
-    "explains why a known bug was missed, from its campaign's hash (%s) and its failures (%j)",
+    "explains why a mutant was missed, from its campaign's hash (%s) and its failures (%j)",
     async (hash, failures, why, words) => {
       const says = (argv: readonly string[]): string =>
         withBug(argv) ? JSON.stringify({ schema: 1, hash, failures }) : campaignOf();
@@ -206,11 +206,11 @@ describe('mutants', () => {
   });
 
   it.each([
-    ['before any is tried', 1, 'INTERRUPTED  0 of 0 known bugs that were tried are found', 0],
-    ['while the second is', 2, 'INTERRUPTED  1 of 1 known bugs that were tried are found', 1],
-    ['while the code without them is run', 3, 'INTERRUPTED  2 of 2 known bugs that were tried are found', 2],
+    ['before any is tried', 1, 'INTERRUPTED  0 of 0 mutants that were tried are found', 0],
+    ['while the second is', 2, 'INTERRUPTED  1 of 1 mutants that were tried are found', 1],
+    ['while the code without them is run', 3, 'INTERRUPTED  2 of 2 mutants that were tried are found', 2],
   ])(
-    'exits with code 130 on Ctrl-C during a search for known bugs (%s), and never reports success',
+    'exits with code 130 on Ctrl-C during a search for mutants (%s), and never reports success',
     async (_, at, said, tried) => {
       // The JSON output of a campaign that was interrupted before its first run.
       const stopped = JSON.stringify({ schema: 1, error: { kind: 'interrupted', message: 'interrupted' } });
@@ -233,7 +233,7 @@ describe('mutants', () => {
     },
   );
 
-  it('requires --mutant to name a known bug that is bundled into the code', async () => {
+  it('requires --mutant to name a mutant that is bundled into the code', async () => {
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-nop')).toBe(2);
     expect(sandbox.stderr).toContain("--mutant: there is no mutant 'no-nop'; did you mean no-noop?");
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-noop')).toBe(5);

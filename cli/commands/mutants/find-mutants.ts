@@ -35,7 +35,7 @@ import { workProgress } from '../../progress/progress.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** The options of the `mutants` command, which measures how quickly known bugs are found. */
+/** The options of the `mutants` command, which measures how quickly mutants are found. */
 export interface MutantsRequest extends Request, JunitOptions {
   /** The path of the system module whose bugs are searched for. Default: the built-in system. */
   readonly system?: string;
@@ -50,7 +50,7 @@ export interface MutantsRequest extends Request, JunitOptions {
 }
 
 /**
- * Runs one campaign for each known bug, and reports how quickly each is found.
+ * Runs one campaign for each mutant, and reports how quickly each is found.
  *
  * The unmodified code then runs with the seeds that were needed, because a seed that also fails without the
  * bug proves nothing. For a missed bug, the campaign's hashes with and without it show whether any run
@@ -157,7 +157,7 @@ function unmodifiedFailureError(
   return new CommandError(
     // Only a failure of the built-in system is a bug in Lockstep.
     system === undefined ? 'internal' : 'system',
-    `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
+    `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for mutants with these seeds are meaningless`,
     {
       notes: [`Reproduce it: ${COMMAND} ${options.join(' ')} --seed ${String(seeds[0])}`],
     },
@@ -184,30 +184,30 @@ function temporaryFolder(): string {
   }
 }
 
-/** The default seed range for each known bug. */
+/** The default seed range for each mutant. */
 const DEFAULT_SEEDS = '1..200';
 
-/** The subcommand `mutants`, which measures how quickly each known bug is found. */
+/** The subcommand `mutants`, which measures how quickly each mutant is found. */
 export const MUTANTS: Subcommand<MutantsRequest> = {
   name: 'mutants',
-  about: 'measure how quickly each known bug is found',
+  about: 'measure how quickly each mutant is found',
   options: [
     ['--only <ID,ID>', 'only these bugs (see list mutants)'],
     ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
   ],
   accepts: ['system', 'junit', 'seeds', 'jobs', ...OUTPUT_OPTIONS],
   describes: {
-    system: 'search for the known bugs of your own system',
+    system: 'search for the mutants of your own system',
     seeds: `the seeds of each bug's campaign (default: ${DEFAULT_SEEDS})`,
     jobs: 'parallel campaigns (default: number of processors)',
   },
   help: withActualCommand(`Examples:
-  npm run sim -- mutants                           every known bug: an hour
+  npm run sim -- mutants                           all of them: an hour
   npm run sim -- mutants --only no-noop,apply-twice --seeds 1..20 --shrink
   npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code
   npm run sim -- list mutants
 
-A known bug is a small patch to the system's sources, applied in memory. Each has a scenario
+A mutant is a small patch to the system's sources, applied in memory. Each has a scenario
 and the properties that are meant to find it: a campaign with these runs on the patched code.
 Then the unmodified code runs with the same seeds, and must violate nothing. Exit code 1: a bug was
 missed. The report then says whether no run reached it, or no property noticed it.

@@ -24,7 +24,7 @@ export const REPLAY: Subcommand<Request & ReplayRequest & JunitOptions> = {
   ],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl. The trace comes before --break',
   accepts: ['junit', 'mutant', 'nearby', 'out', 'requireComplete', ...OUTPUT_OPTIONS],
-  describes: { mutant: 'the known bug that the trace was written with' },
+  describes: { mutant: 'the mutant that the trace was written with' },
   help: withActualCommand(`Example:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
 

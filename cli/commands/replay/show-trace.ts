@@ -98,7 +98,7 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
     ['--node <NAME,NAME>', 'print only these nodes (with --text, --story or --goroutines)'],
   ],
   accepts: ['mutant', ...OUTPUT_OPTIONS],
-  describes: { mutant: 'the known bug that the trace was written with' },
+  describes: { mutant: 'the mutant that the trace was written with' },
   help: withActualCommand(`Examples:
   npm run sim -- show reports/out/chaos-17/trace.jsonl
   npm run sim -- show reports/out/chaos-17/trace.jsonl --text --from 0:57 --to 0:58 --node ctrl3

@@ -19,7 +19,7 @@ export const WHY: Subcommand<Request & TraceAnalysis> = {
   takes: 'the trace of a failed run: why reports/out/…/shrunk/trace.jsonl',
   accepts: ['mutant', 'for', 'report', ...OUTPUT_OPTIONS],
   describes: {
-    mutant: 'the known bug that the trace was written with',
+    mutant: 'the mutant that the trace was written with',
     for: 'time limit (default: 60s)',
     report: 'write an HTML report that shows the result along the run',
   },

@@ -111,7 +111,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
 /** The entries that would accept the gaps of a check. */
 function entryLines({ acceptFile }: CheckReport, gaps: readonly Claim[], isVerbose: boolean): string[] {
   const entries = [...new Set(gaps.flatMap(({ id }) => (id === undefined ? [] : `- ${entryLiteral(id)}`)))];
-  const advice = `to accept a gap, add its entry with a reason under accept in ${acceptFile}:`;
+  const advice = `to accept a case, add its entry with a reason under accept in ${acceptFile}:`;
   return entries.length === 0 ? [] : [advice, ...firstLines(entries, MAX_ENTRIES, isVerbose)];
 }
 

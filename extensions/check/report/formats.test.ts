@@ -128,7 +128,7 @@ it('summarizes only the parts that a report has', () => {
       not checked   PUT /x and 1 more: it fails
                     PUT /b (in part): a rate limit
                     3 combinations, the least promising: raise --experiments
-      accept        to accept a gap, add its entry with a reason under accept in check.yaml:
+      accept        to accept a case, add its entry with a reason under accept in check.yaml:
                     - { failure: "unproven hang PUT /d", reason: "" }
                     - { failure: "unchecked PUT /x, it fails", reason: "" }
                     - { failure: "unchecked PUT /y, it fails", reason: "" }

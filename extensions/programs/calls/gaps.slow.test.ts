@@ -73,7 +73,7 @@ it('holds the response of a call, and names the calls on both sides of the gap',
       'this response is held for 2 s',
       'then worker: POST api/done → 200',
     ],
-    work: ['1 of 1 trial fired'],
+    work: ['1 of 1 targeted fault fired'],
   });
 });
 

@@ -247,12 +247,12 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
   optional(
     'trialsFor',
     durationRange(1, MAX_RUN),
-    'The time after the episodes that belongs to trials, with `system: controllers`. A trial waits for a step of a join, removal, transfer, election, snapshot or bootstrap. There a participant fails or is cut off, a message is delayed, or a competing request arrives. Default: no trials.',
+    'The time after the episodes that belongs to targeted faults, with `system: controllers`. Each waits for a step of a join, removal, transfer, election, snapshot or bootstrap. There a participant fails or is cut off, a message is delayed, or a competing request arrives. Default: none.',
   ),
   optional(
     'randomFor',
     durationRange(1, MAX_RUN),
-    'The min time for the random faults, which come last. A run is extended to fit them and the trials, unless `--duration` is given. Default: what is left of `duration`.',
+    'The min time for the random faults, which come last. A run is extended to fit them and the targeted faults, unless `--duration` is given. Default: what is left of `duration`.',
   ),
   optional(
     'fullRecovery',

@@ -4,14 +4,14 @@ import { isClaimId } from './claim.ts';
 import { defineExcuse } from './excuse.ts';
 
 /**
- * A known kind of failure, or a known gap, that is counted and does not affect the verdict.
+ * A known kind of failure, or a cause of an incomplete result, that is counted and does not affect the verdict.
  *
  * ```ts
  * const known: AcceptedFailure = { failure: 'one-holder | all | any# holds it too', reason: 'See ticket 12.' };
  * ```
  */
 export interface AcceptedFailure {
-  /** The id of the failure or the gap, as its report shows it. */
+  /** The id of the failure or the cause, as its report shows it. */
   readonly failure: string;
   /** Why it is accepted. It must not be empty. */
   readonly reason: string;

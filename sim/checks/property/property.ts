@@ -200,7 +200,7 @@ export interface Reporter {
   couldNotFail?(property: string, reason: string | null): void;
   /** Records whether the run has met an obligation, as `{ id, isMet, reason }`. The result is incomplete unless some run has. */
   obligation?(result: ObligationResult): void;
-  /** Records a warning or a gap that belongs to no single check, or refutes one. */
+  /** Records a warning or a cause of an incomplete result that belongs to no single check, or refutes one. */
   claim?(claim: Claim): void;
   /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */
   excuse?(property: string, excuse: Excuse, seen?: string): void;

@@ -147,7 +147,7 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   findings?(view: WorldView<ProcessTypes>, settings: SettingValues<S>): RunFinder;
   /** Folder of the system's scenario files, relative to its module. */
   readonly scenarios?: string;
-  /** Folder of the system's known bugs, relative to its module; see `docs/your-code/systems.md`. */
+  /** Folder of the system's mutants, relative to its module; see `docs/your-code/systems.md`. */
   readonly knownBugs?: string;
 }
 
