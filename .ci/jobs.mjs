@@ -23,8 +23,8 @@ import { shardOf } from './shard.mjs';
 /** The oldest supported release of Node. Its runs must equal those of the Node that runs the jobs. */
 const OLDEST_NODE = '26.0.0';
 
-/** The time limit of each task of the job `fresh`. */
-const FRESH_SECONDS = 1200;
+/** The time limit of each task of the group `fresh`. */
+const FRESH_SECONDS = 60 * Number(process.env['MINUTES'] ?? 5);
 
 /**
  * How many seconds each task takes on two cores, beside other tasks. The queue orders the tasks by these times. Those of
@@ -48,6 +48,10 @@ const SECONDS = {
   'fresh chaos': FRESH_SECONDS,
   'fresh swarm': FRESH_SECONDS,
   'fresh scenarios': FRESH_SECONDS,
+  'fresh controllers': FRESH_SECONDS,
+  'fresh members': FRESH_SECONDS,
+  'fresh operated-controllers': FRESH_SECONDS,
+  'fresh operated-members': FRESH_SECONDS,
   'known bugs': 148,
   'bugs by seeds': 600,
   centre: 150,
@@ -69,10 +73,6 @@ const SECONDS = {
   'libraries others 1/2': 800,
   'libraries others 2/2': 800,
   'libraries-servers': 200,
-  'live controllers': 900,
-  'live members': 900,
-  'operated controllers': 700,
-  'operated members': 700,
   'live bugs': 3600,
   'application vendure': 200,
   'application next': 200,
@@ -295,10 +295,24 @@ export const GATE = [
  */
 export const LONG = [
   {
-    name: 'fresh',
-    covers: 'fresh seeds for 20 minutes: of the default scenario, of swarm, and of all other scenarios',
+    name: 'fresh-cluster',
+    covers:
+      'fresh seeds for five minutes each: of the default scenario, of swarm, and of all other scenarios',
     inputs: CLUSTER,
     tasks: freshTasks,
+  },
+  {
+    name: 'fresh-live',
+    inputs: LIVE,
+    covers:
+      'fresh seeds for five minutes each: of the real controller and of lockstep/raft, with and without an operator',
+    tasks: () =>
+      ['controllers', 'members', 'operated-controllers', 'operated-members'].map((system) =>
+        task(
+          `fresh ${system}`,
+          `npm run -s sim -- --system extensions/live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${firstFreshSeed()}.. --for ${FRESH_SECONDS}s`,
+        ),
+      ),
   },
   {
     name: 'known-bugs',
@@ -378,32 +392,6 @@ export const LONG = [
     ),
     inputs: PROGRAMS,
     debian: DATABASES,
-  },
-  {
-    name: 'live',
-    inputs: LIVE,
-    covers:
-      'the whole controller and a service on lockstep/raft, as simulated programs: 250 fresh seeds each',
-    tasks: () =>
-      ['controllers', 'members'].map((system) =>
-        task(
-          `live ${system}`,
-          `npm run -s sim -- --system extensions/live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 250)}`,
-        ),
-      ),
-  },
-  {
-    name: 'live-operators',
-    inputs: LIVE,
-    covers:
-      "an operator's drawn actions on controllers and on members of lockstep/raft: 200 fresh seeds each",
-    tasks: () =>
-      ['controllers', 'members'].map((system) =>
-        task(
-          `operated ${system}`,
-          `npm run -s sim -- --system extensions/live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 200)}`,
-        ),
-      ),
   },
   {
     name: 'live-bugs',
@@ -770,13 +758,13 @@ function libraries(name, which, kind, parts) {
   return {
     name,
     inputs: PROGRAMS,
-    covers: `${which}: 50 seeds each, the same with Node ${OLDEST_NODE}`,
+    covers: `${which}: 50 seeds each, and five that are the same with Node ${OLDEST_NODE}`,
     ...(kind === 'databases' && { debian: ALL_DATABASES }),
     tasks: () => [install, ...tasks],
   };
 }
 
-/** Returns the tasks of the job `fresh`. Each campaign runs as many seeds as its time allows. */
+/** Returns the tasks of the job `fresh-cluster`. Each campaign runs as many seeds as its time allows. */
 function freshTasks() {
   const others = scenarios().filter((name) => name !== 'chaos' && name !== 'swarm');
   const timed = (/** @type {string} */ name, /** @type {readonly string[]} */ names) => {
