@@ -47,6 +47,12 @@ it('keeps only the size and the description of binary data', () => {
   expect(sent.effects.map(({ message }) => message)).toEqual([first.message, last.message]);
 });
 
+it('withholds binary data that is dropped on arrival', () => {
+  const [sent, delivery] = eventsOf(gzipSync(SECRET).toString('latin1'), 20);
+  const [, drop] = stored([sent, { n: 2, t: 1, e: 'drop', dropped: (delivery as Event).message }]);
+  expect(drop['dropped']).toMatchObject({ data: '', withheld: { size: 20 } });
+});
+
 it('leaves no character of a secret that lies across two segments', () => {
   const text = `key: ${SECRET}\r\n`;
   for (let cut = 1; cut < text.length; cut += 1) {

@@ -74,9 +74,10 @@ export class ByteWithholder {
     if (!this.hasSecrets) return line;
     const event = fromPortable(JSON.parse(line) as Json) as {
       readonly message?: unknown;
+      readonly dropped?: unknown;
       readonly effects?: readonly { readonly message?: unknown }[];
     };
-    const arrived = [event.message].filter(isPacket);
+    const arrived = [event.message, event.dropped].filter(isPacket);
     const sent = (event.effects ?? []).map(({ message }) => message).filter(isPacket);
     for (const packet of arrived) {
       const withheld = this.sent.get(placeOf(packet));

@@ -36,6 +36,10 @@ describe('the description of an event', () => {
     [{ e: 'start', node: 'a', disk: 'corrupt', incarnation: 5 }, 'starts, disk corrupt'],
     [{ e: 'drop', node: 'a', from: 'b', why: 'cut' }, 'drops a message from b: link is cut'],
     [{ e: 'drop', node: 'a', from: 'b', why: 'down' }, 'drops a message from b: node is down'],
+    [
+      { e: 'drop', node: 'a', from: 'b', why: 'cut', dropped: { kind: 'vote' } },
+      'drops vote from b: link is cut',
+    ],
     [{ e: 'drop', node: 'a', from: null, why: 'down' }, 'drops a workload request: node is down'],
     [
       {

@@ -99,9 +99,8 @@ export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string
     }
     case 'drop': {
       const why = event['why'] === 'down' ? 'node is down' : 'link is cut';
-      return event['from'] === null
-        ? `drops a workload request: ${why}`
-        : `drops a message from ${text('from')}: ${why}`;
+      const what = 'dropped' in event ? vocabulary.payload(event['dropped']) : 'a message';
+      return `drops ${event['from'] === null ? 'a workload request' : `${what} from ${text('from')}`}: ${why}`;
     }
     case 'fault':
       return `FAULT ${formatFault(event['fault'] as Fault)}${'after' in event ? `, after ${text('after')}` : ''}`;

@@ -299,7 +299,12 @@ export class EventDispatcher<T extends ProcessTypes> {
     world.counts.dropped += 1;
     if (recorder !== null) {
       const from = event.from < 0 ? null : recorder.name(event.from);
-      recorder.begin('drop', { node: recorder.name(event.node), from, why });
+      recorder.begin('drop', {
+        node: recorder.name(event.node),
+        from,
+        why,
+        ...(from !== null && { dropped: event.payload }),
+      });
     }
     if (world.machine(event.node).isKilled) this.refuse(event);
     world.pool.release(event);

@@ -115,6 +115,14 @@ describe('a request', () => {
     expect(run.result.counts).toMatchObject({ responses: 1, dropped: 1 });
   });
 
+  it('is named in the event that drops it on arrival', () => {
+    const run = runScripted({
+      ...clientAndServer,
+      faults: [[500, { kind: 'cut', link: { from: 'x', to: 'a' } }]],
+    });
+    expect(run.events.find(({ e }) => e === 'drop')).toMatchObject({ from: 'x', dropped: { word: 'ping' } });
+  });
+
   it('is forgotten when the node goes down, so a later incarnation cannot respond', () => {
     const late: Script = {
       timers: ['later'],
