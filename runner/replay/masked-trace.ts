@@ -16,8 +16,8 @@ export interface StoredTrace extends Trace {
 export function withSecrets(trace: Trace, secrets: readonly string[]): StoredTrace {
   const { events } = trace;
   return {
+    ...trace,
     secrets,
-    headerDigest: trace.headerDigest,
     events: { count: events.count, at: (index) => unmaskData(events.at(index)) },
     get header() {
       return unmaskData(trace.header);

@@ -32,9 +32,13 @@ export function* traceInSlices(path: string, directory: string): Sliced<StoredTr
     const secrets = variablesNamedIn(bytes);
     return secrets.length === 0 ? trace : withSecrets(trace, secrets);
   } catch (error) {
-    if (!(error instanceof TraceError)) throw error;
-    const { line, column, expected, found } = error;
-    const position = { file: path, line, column };
-    throw new CommandError('trace', `found ${found}, expected ${expected}`, { position });
+    throw error instanceof TraceError ? errorIn(path, error) : error;
   }
+}
+
+/** Returns the command's error for a mistake in the file of a trace. */
+export function errorIn(file: string, { line, column, expected, found }: TraceError): CommandError {
+  return new CommandError('trace', `found ${found}, expected ${expected}`, {
+    position: { file, line, column },
+  });
 }

@@ -61,6 +61,22 @@ describe('a trace as text', () => {
     expect(sandbox.stderr).toContain(`${TRACE} was edited`);
   });
 
+  it.each([
+    ['e', { e: 'delivre' }],
+    ['node', { node: undefined }],
+    ['fault', { e: 'fault' }],
+    ['effects', { effects: [null] }],
+  ])('is refused with the line of an event whose field %s is malformed', async (field, change) => {
+    const all = readFileSync(at(TRACE), 'utf8').split('\n');
+    const edited = JSON.stringify({ ...(JSON.parse(all[2] ?? '') as object), ...change });
+    writeFileSync(at(TRACE), all.with(2, edited).join('\n'));
+    for (const options of [['--text'], []]) {
+      expect(await run('show', TRACE, ...options)).toBe(2);
+      expect(sandbox.stderr).toMatch(new RegExp(`trace.jsonl:3:.*expected "${field}" to be`));
+    }
+    expect(await run('replay', TRACE)).toBe(3);
+  });
+
   it('has no goroutines without a Go program, and says so', async () => {
     expect(await run('show', TRACE, '--goroutines', '0:02')).toBe(2);
     expect(sandbox.stderr).toContain('--goroutines needs a Go program, and none runs at 0:02');

@@ -5,6 +5,7 @@ import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { EXPORT_FORMATS, formatExport, writeExport } from '../../../runner/replay/export-trace.ts';
 import { isRecordedConfiguration } from '../../../runner/replay/recorded-trace.ts';
+import { errorIn } from '../../../runner/replay/trace-file.ts';
 import {
   eventsOf,
   repeatedRun,
@@ -45,6 +46,7 @@ export async function showTrace(
       return EXIT.passed;
     }
     const { trace } = opened;
+    if (trace.malformed !== undefined) throw errorIn(request.file, trace.malformed);
     const [count, stated] = [trace.events.count, trace.footer.events];
     if (count !== stated)
       host.progress.warning(

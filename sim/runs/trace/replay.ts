@@ -151,7 +151,7 @@ function comparableFields(event: TraceEvent): object {
       if (!EVENT_FIELDS.has(name)) return [];
       if (name !== 'effects' || !Array.isArray(value)) return [[name, value]];
       const effects = (value as readonly object[]).filter(
-        (effect) => !INFORMATIONAL_KEYS.some((key) => key in effect),
+        (effect) => !INFORMATIONAL_KEYS.some((key) => key in Object(effect)),
       );
       return effects.length === 0 ? [] : [[name, effects]];
     });

@@ -4,6 +4,7 @@ import type { RunResult, TraceEvent } from '../../world/spec/run-spec.ts';
 import type { AcceptedFailure } from '../../checks/property/accepted-failure.ts';
 import type { Violation } from '../../checks/property/violation.ts';
 import type { Obligations } from '../../checks/property/obligations.ts';
+import type { TraceError } from './trace-error.ts';
 
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;
@@ -75,6 +76,8 @@ export interface Trace {
   readonly footer: TraceFooter;
   /** The digest of the header line as it is in the file, as 16 hexadecimal digits. */
   readonly headerDigest: string;
+  /** What is wrong with the first event that cannot be shown. A replay reports such an event as a difference. */
+  readonly malformed?: TraceError;
 }
 
 /** The fields of a run's result that a trace's footer stores. */

@@ -6,7 +6,7 @@ import { fromPortable, isPlainText } from '../../primitives/values/portable-json
 import type { Json } from '../../primitives/values/portable-json.ts';
 import { TraceError } from './trace-error.ts';
 import type { Trace, TraceText } from './trace-format.ts';
-import { LineReader } from './line-reader.ts';
+import { LineReader, isRecord } from './line-reader.ts';
 import { readFooter, readHeader } from './trace-frame.ts';
 import { digestOfLine, traceLine } from '../../primitives/values/trace-line.ts';
 
@@ -32,6 +32,7 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
   const opening = readerOf(text.line(0), 1, 'the header of a trace, a JSON object');
   const header = readHeader(opening);
   const headerDigest = digestOfLine(traceLine(opening.fields));
+  let malformed: TraceError | undefined;
   for (let at = 1; at < lineCount; at += 1) {
     if (at % SLICE_LINES === 0) yield;
     const last = at === lineCount - 1;
@@ -43,15 +44,16 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
     if (reader.has('verdict')) {
       if (!last) throw new TraceError(at + 2, 1, 'the end of the file after the footer', 'another line');
       const count = at - 1;
-      const event = (index: number): TraceEvent => readEvent(readerOf(text.line(index + 1), index + 2, ''));
+      const event = (index: number) => readerOf(text.line(index + 1), index + 2, '').fields as TraceEvent;
       const events = {
         count,
         at: (index: number) => (index < count ? event(index) : undefined),
         lineAt: (index: number) => (index < count ? text.line(index + 1) : undefined),
       };
-      return { header, events, footer: readFooter(reader), headerDigest };
+      return { header, events, footer: readFooter(reader), headerDigest, ...(malformed && { malformed }) };
     }
-    readEvent(reader);
+    const kind = kindOf(reader);
+    malformed ??= errorInFields(reader, kind);
   }
   const expected = 'another event, or the footer with the verdict';
   throw new TraceError(lineCount + 1, 1, expected, 'the end of the file (was it truncated?)');
@@ -62,8 +64,34 @@ function linesOf(text: string): TraceText {
   return { lineCount: lines.length, line: (index) => lines[index] ?? '' };
 }
 
-function readEvent(reader: LineReader): TraceEvent {
-  return { ...reader.fields, n: reader.count('n'), t: reader.count('t'), e: reader.text('e') };
+/** Checks the fields that every event has, and returns its kind. */
+function kindOf(reader: LineReader): string {
+  reader.count('n');
+  reader.count('t');
+  return reader.text('e');
+}
+
+/** The fields without which an event of each kind cannot be shown. `fault` is an object, and the others are strings. */
+const NEEDED_FIELDS = new Map<string, readonly string[]>([
+  ['start', ['node', 'disk']],
+  ['deliver', ['node', 'from']],
+  ['timer', ['node', 'timer']],
+  ...['request', 'durable', 'drop', 'resume'].map((kind) => [kind, ['node']] as const),
+  ...['fault', 'fault-end', 'flap'].map((kind) => [kind, ['fault']] as const),
+  ...['recovery', 'skipped'].map((kind) => [kind, []] as const),
+]);
+
+function errorInFields(reader: LineReader, kind: string): TraceError | undefined {
+  try {
+    for (const name of NEEDED_FIELDS.get(kind) ?? reader.fail('e', 'a kind of event'))
+      if (name === 'fault') reader.record(name);
+      else reader.text(name);
+    const { effects = [] } = reader.fields;
+    if (!Array.isArray(effects) || !effects.every(isRecord)) reader.fail('effects', 'a list of objects');
+    return undefined;
+  } catch (error) {
+    return error as TraceError;
+  }
 }
 
 function readerOf(line: string, number: number, what: string): LineReader {
