@@ -34,6 +34,15 @@ describe('the warnings in a summary', () => {
     ]);
   });
 
+  it('of a campaign begin with those that the most runs have', () => {
+    const remarks = [1, 9].map((runs) => ({ kind: 'any', text: `remark of ${runs}`, runs }));
+    const nonMembers = [{ status: 'removed' as const, nodes: 2, runs: 2, firstSeed: 1 }];
+    const refused = [{ verb: 'join', code: 'FULL', times: 7, runs: 5, firstSeed: 1 }];
+    expect(campaignAttentionLines({ remarks, nonMembers, refused }).join('\n')).toMatch(
+      /remark of 9.*remark of 1.*FULL.*was removed/s,
+    );
+  });
+
   it('are shown in full, with reason and hint', () => {
     const hint = 'Start another node; or lower the number of nodes that each of them waits for at the start.';
     expect(findingLines([finding('c1 is alone', { reason: 'nobody was found', remedy: hint })])).toEqual([

@@ -64,15 +64,21 @@ export function campaignAttentionLines(attention: AttentionSummary): string[] {
   return fitEntries(campaignWarnings(attention));
 }
 
-/** Describes all warnings of a campaign. */
+/** Describes all warnings of a campaign: its remarks, and then what the cluster has done, each by the number of their runs. */
 export function campaignWarnings(attention: AttentionSummary): readonly Entry[] {
-  const { remarks = [] } = attention;
   return [
-    ...remarks.map((each) => ({ what: formatClaim(each), details: each.remedy ? [`→ ${each.remedy}`] : [] })),
-    ...clusterWarnings(attention).map(({ text, times, firstSeed }) => ({
+    ...byRuns(attention.remarks ?? []).map((each) => ({
+      what: formatClaim(each),
+      details: each.remedy ? [`→ ${each.remedy}`] : [],
+    })),
+    ...byRuns(clusterWarnings(attention)).map(({ text, times, firstSeed }) => ({
       what: `${count(times)} × ${text} (first: seed ${firstSeed})`,
     })),
   ];
+}
+
+function byRuns<T extends { readonly runs?: number }>(warnings: readonly T[]): T[] {
+  return warnings.toSorted((a, b) => (b.runs ?? 1) - (a.runs ?? 1));
 }
 
 /** The further lines of a hint are code, which must stay in one piece to be copied. */
