@@ -1,7 +1,5 @@
-import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { reasonOf } from '../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../runner/host/host.ts';
@@ -69,6 +67,7 @@ const STOPS = ['SIGINT', 'SIGTERM'] as const;
 async function prompt(question: string): Promise<string | null> {
   if (!process.stdin.isTTY) return null;
   process.stderr.write(question);
+  const { createInterface } = await import('node:readline');
   const lines = createInterface({ input: process.stdin, terminal: false });
   const first = await lines[Symbol.asyncIterator]().next();
   lines.close();
@@ -84,6 +83,7 @@ const GRACE_MS = 400;
 function launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>): Promise<ProcessResult> {
   return new Promise((resolve, reject) => {
     const command = [...process.execArgv, LAUNCHER, 'sim', ...argv];
+    const { spawn } = process.getBuiltinModule('node:child_process');
     const child = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'pipe'] });
     interrupt?.onPress(() => {
       child.kill('SIGTERM');

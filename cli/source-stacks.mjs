@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 
 /**
  * Makes stack traces name the source files instead of the bundle. Node's own source map support reads the map
@@ -58,7 +57,9 @@ const NEXT_LINE = ';'.charCodeAt(0);
  * @returns {SourceMap}
  */
 function mapIn(file) {
-  const json = existsSync(file) ? readFileSync(file) : gunzipSync(readFileSync(`${file}.gz`));
+  const json = existsSync(file)
+    ? readFileSync(file)
+    : process.getBuiltinModule('node:zlib').gunzipSync(readFileSync(`${file}.gz`));
   /** @type {{ sources: string[], mappings: string }} */
   const { sources, mappings } = JSON.parse(json.toString());
   // Each number takes at least one digit, and is the difference from the same field of the previous segment.

@@ -1,4 +1,4 @@
-import { withActualCommand } from '../../reports/index.ts';
+import { withActualCommand } from '../../reports/command-name.ts';
 
 /** The introduction with which `--help` begins. */
 export const MAIN_USES =

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { COMMAND } from '../../reports/index.ts';
+import { COMMAND } from '../../reports/command-name.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
 import { configureOverview, configureSubcommandHelp, writeHelp } from './help.ts';

@@ -1,8 +1,8 @@
 import type { KeyValue } from '../../runner/backend/key-value.ts';
 import type { VariedKey } from '../../runner/backend/run-request.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { roundStep } from '../../reports/index.ts';
-import { formatDuration, parseDuration } from '../../sim/index.ts';
+import { roundStep } from '../../reports/campaign/histogram.ts';
+import { formatDuration, parseDuration } from '../../sim/primitives/clock/duration.ts';
 import type { RawOptions } from './raw-options.ts';
 
 /** The max number of combinations that `--vary` compares. */

@@ -1,4 +1,4 @@
-import { seedsToConfirm } from '../../reports/index.ts';
+import { seedsToConfirm } from '../../reports/campaign/confirming-seeds.ts';
 import { queueAddress } from '../../runner/backend/queue-address.ts';
 import { seedsOf, shardValue } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';

@@ -1,4 +1,4 @@
-import { MAX_SEED, parseSeed } from '../../reports/index.ts';
+import { MAX_SEED, parseSeed } from '../../reports/seed.ts';
 import type { Seed } from '../../reports/index.ts';
 import { isSystemPath, pathOfModule } from '../../runner/files/system-path.ts';
 import { CommandError } from '../../runner/host/command-error.ts';

@@ -1,7 +1,8 @@
 import { lstatSync, rmSync } from 'node:fs';
 import type { Stats } from 'node:fs';
 import { resolve } from 'node:path';
-import { suiteWithError, emptySuite, junitDocument } from '../../reports/index.ts';
+import { suiteWithError, emptySuite } from '../../reports/junit/junit-suite.ts';
+import { junitDocument } from '../../reports/junit/junit-document.ts';
 import type { JunitSuite } from '../../reports/index.ts';
 import { relativePath } from '../../reports/paths.ts';
 import { ProtectedFiles } from '../../runner/files/protected-files.ts';

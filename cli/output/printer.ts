@@ -1,4 +1,5 @@
-import { paintFor, printable, printableInColour } from '../../reports/index.ts';
+import { paintFor } from '../../reports/terminal/paint.ts';
+import { printable, printableInColour } from '../../reports/terminal/printable.ts';
 import type { JunitSuite, Paint } from '../../reports/index.ts';
 import type { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost, Output } from '../command-host.ts';

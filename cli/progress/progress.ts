@@ -1,6 +1,6 @@
 import { SingleBar } from 'cli-progress';
 import type { Options } from 'cli-progress';
-import { formatLeft } from '../../reports/index.ts';
+import { formatLeft } from '../../reports/text/time-left.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Progress, WorkDone, WorkPlan } from '../../runner/host/progress.ts';
 import { shareDone, workStatus } from '../../runner/host/work-status.ts';

@@ -1,5 +1,7 @@
 import { SingleBar } from 'cli-progress';
-import { duration, fitLine, formatLeft } from '../../reports/index.ts';
+import { duration } from '../../sim/format/text/number-format.ts';
+import { fitLine } from '../../reports/text/fitted-line.ts';
+import { formatLeft } from '../../reports/text/time-left.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter } from '../../runner/host/progress.ts';
 import type { RunPosition } from '../../runner/host/slices.ts';

@@ -1,5 +1,7 @@
 import { SingleBar } from 'cli-progress';
-import { count, fitLine, formatLeft } from '../../reports/index.ts';
+import { count } from '../../sim/format/text/number-format.ts';
+import { fitLine } from '../../reports/text/fitted-line.ts';
+import { formatLeft } from '../../reports/text/time-left.ts';
 import type { Meter, SearchState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';

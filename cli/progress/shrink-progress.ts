@@ -1,5 +1,7 @@
 import { SingleBar } from 'cli-progress';
-import { count, formatCount, formatFault, fitLine, moment } from '../../reports/index.ts';
+import { count, formatCount, moment } from '../../sim/format/text/number-format.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
+import { fitLine } from '../../reports/text/fitted-line.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';

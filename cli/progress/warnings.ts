@@ -1,4 +1,4 @@
-import { printable } from '../../reports/index.ts';
+import { printable } from '../../reports/terminal/printable.ts';
 import { NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { ProgressListener } from '../../runner/host/progress.ts';
 import type { Output } from '../command-host.ts';

@@ -151,12 +151,12 @@ function unwritable(entry, code) {
 
 /** @param {readonly string[]} paths */
 function fingerprintOf(paths) {
-  const hash = createHash('sha256');
-  for (const path of paths) {
-    const { size, mtimeMs, ctimeMs } = statSync(join(ROOT, path));
-    hash.update(`\n${path} ${size} ${mtimeMs} ${ctimeMs}`);
-  }
-  return hash.digest('hex');
+  const figures = new Float64Array(3 * paths.length);
+  paths.forEach((path, at) => {
+    const { size, mtimeMs, ctimeMs } = statSync(`${ROOT}/${path}`);
+    figures.set([size, mtimeMs, ctimeMs], 3 * at);
+  });
+  return createHash('sha256').update(paths.join('\n')).update(figures).digest('hex');
 }
 
 /**

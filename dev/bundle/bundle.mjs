@@ -2,7 +2,6 @@ import { readFileSync, readdirSync, existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { asScript } from './as-script.mjs';
 import { compacted } from './compacted.mjs';
 import { instrumentedSources } from './coverage.mjs';
@@ -40,6 +39,9 @@ const VIEWER = 'reports/page/viewer-build.json';
  */
 const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 
+/** Every command imports this module, and few of them bundle, so zlib is loaded on demand. */
+const gzipSync = (/** @type {string} */ text) => process.getBuiltinModule('node:zlib').gzipSync(text);
+
 /**
  * An output file.
  *
@@ -48,7 +50,8 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 
 /** Returns all source files that a bundle can contain, as paths from the root. */
 export function allSources() {
-  return [...new Set([...CODE_MODULES, ...OTHER_MODULES].flatMap(sourcesOf))];
+  const folders = [...CODE_MODULES.filter((folder) => !folder.startsWith('extensions/')), ...OTHER_MODULES];
+  return folders.flatMap(sourcesOf);
 }
 
 /**
@@ -238,8 +241,8 @@ export function digestOf(paths) {
  * @returns {string[]}
  */
 export function sourcesOf(folder) {
-  if (!existsSync(join(ROOT, folder))) return [];
-  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+  if (!existsSync(`${ROOT}/${folder}`)) return [];
+  return readdirSync(`${ROOT}/${folder}`, { withFileTypes: true })
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((item) => {
       const path = `${folder}/${item.name}`;

@@ -1,4 +1,4 @@
-import { count, duration } from '../../reports/index.ts';
+import { count, duration } from '../../sim/format/text/number-format.ts';
 import { CommandError } from './command-error.ts';
 import type { YieldNow, RunPosition } from './slices.ts';
 import type { Host } from './host.ts';

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/index.ts';
 import { CommandError } from './command-error.ts';
-import { readDuration } from '../../sim/index.ts';
+import { readDuration } from '../../sim/primitives/clock/duration.ts';
 
 /**
  * Matches leading and trailing white space and invisible characters, such as the carriage return in a list

@@ -1,11 +1,7 @@
-import {
-  formatCount,
-  duration,
-  fitLine,
-  formatLeft,
-  formatStates,
-  formatApproximate,
-} from '../../reports/index.ts';
+import { formatCount, duration, formatApproximate } from '../../sim/format/text/number-format.ts';
+import { fitLine } from '../../reports/text/fitted-line.ts';
+import { formatLeft } from '../../reports/text/time-left.ts';
+import { formatStates } from '../../reports/campaign/campaign-coverage.ts';
 import type { WorkDone, WorkPlan } from './progress.ts';
 
 /** How much of the work is done, from 0 to 1, by whichever bound comes first. */

@@ -1,10 +1,13 @@
-import { COMMAND, withActualCommand, formatCount, duration, shellQuote } from '../../../reports/index.ts';
+import { COMMAND, withActualCommand } from '../../../reports/command-name.ts';
+import { formatCount, duration } from '../../../sim/format/text/number-format.ts';
+import { shellQuote } from '../../../reports/shell.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { runSliced } from '../../../runner/host/slices.ts';
 import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
-import { ANYTHING, checkInSlices } from '../../../sim/index.ts';
+import { ANYTHING } from '../../../sim/checks/linearizability/models/scalar.ts';
+import { checkInSlices } from '../../../sim/checks/linearizability/check-linearizability.ts';
 import type {
   LinearizabilityOptions,
   LinearizabilityVerdict,

@@ -1,4 +1,4 @@
-import { checkInSlices } from '../../../sim/index.ts';
+import { checkInSlices } from '../../../sim/checks/linearizability/check-linearizability.ts';
 import type {
   HistoryEvent,
   LinearizabilityOptions,

@@ -1,5 +1,5 @@
 import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
-import { lookAlikeIn } from '../../../sim/index.ts';
+import { lookAlikeIn } from '../../../sim/runs/trace/look-alikes.ts';
 import type { Excerpt, TextPosition } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 

@@ -6,7 +6,9 @@ import type {
   ScalarState,
   SequentialModel,
 } from '../../../sim/index.ts';
-import { compareAndSetRegister, keyValueStore, register } from '../../../sim/index.ts';
+import { compareAndSetRegister } from '../../../sim/checks/linearizability/models/compare-and-set-register.ts';
+import { keyValueStore } from '../../../sim/checks/linearizability/models/key-value-store.ts';
+import { register } from '../../../sim/checks/linearizability/models/register.ts';
 
 /** The data model that a history is checked against. */
 export type HistoryModel = 'register' | 'cas-register' | 'kv';

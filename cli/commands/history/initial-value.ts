@@ -1,4 +1,4 @@
-import { shellQuote } from '../../../reports/index.ts';
+import { shellQuote } from '../../../reports/shell.ts';
 import type { Scalar } from '../../../sim/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 

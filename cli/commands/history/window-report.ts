@@ -1,5 +1,6 @@
 import type { Paint } from '../../../reports/index.ts';
-import { columns, count, formatCount } from '../../../reports/index.ts';
+import { columns } from '../../../reports/terminal/columns.ts';
+import { count, formatCount } from '../../../sim/format/text/number-format.ts';
 import type { BadWindow, Operation, Scalar } from '../../../sim/index.ts';
 import type { HistoryInput } from './history-models.ts';
 

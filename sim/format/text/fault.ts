@@ -1,4 +1,4 @@
-import { descriptorOf } from '../../index.ts';
+import { descriptorOf } from '../../faults/fault-table.ts';
 import type { ArmableFault, Fault, FaultText, LinkRef, MicrosRange, NodeRef } from '../../index.ts';
 import { durationOfMicros, percentage } from './number-format.ts';
 

@@ -1,4 +1,4 @@
-import { moment } from '../../index.ts';
+import { moment } from '../../primitives/clock/duration.ts';
 import type { Micros } from '../../index.ts';
 
 export { moment };

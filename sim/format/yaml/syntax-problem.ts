@@ -1,5 +1,5 @@
 import type { LineCounter, YAMLError } from 'yaml';
-import { lookAlikeIn } from '../../index.ts';
+import { lookAlikeIn } from '../../runs/trace/look-alikes.ts';
 import type { Problem } from './problem.ts';
 
 /** What a problem has found if the text was copied from Markdown. */
