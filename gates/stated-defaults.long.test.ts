@@ -25,6 +25,7 @@ const DEFAULTS: Record<string, readonly unknown[]> = {
   defaultProperties: ['auto'],
   properties: [[]],
   accept: [[]],
+  untested: [[]],
   requests: [{}],
   responses: ['expected'],
   headlines: [[]],

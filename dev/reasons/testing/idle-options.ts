@@ -20,6 +20,10 @@ export const GAPS: Record<string, Case> = {
     wrong: "...service, faults: ['longOutage']",
     says: "'longOutage', because no run has injected it",
   },
+  'a route that is left out': {
+    wrong: "...service, untested: ['PUT /password']",
+    says: 'PUT /password, which the system lists as untested',
+  },
   'a request that is never sent': {
     wrong: '...machines, requests: { a: Array.from({ length: 90 }, (_, n) => n) }',
     right: '...machines',

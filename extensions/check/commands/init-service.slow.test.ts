@@ -123,7 +123,7 @@ function projectWith(tests: string, files = {}) {
 it('writes a system from a run of the tests, without the requests that lock out or reject its client', async () => {
   const { sandbox, pathOf, init } = projectWith(TESTS);
   expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
-  expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}system, seed 1/m);
   expect(sandbox.stdout).toMatch(/work .*\d\d+ (?:rows written )?to notes/);
   expect(sandbox.stdout).not.toMatch(/× 40\d/);
   const committed = ['system.ts', 'from-tests/schema.sql'];
@@ -132,8 +132,9 @@ it('writes a system from a run of the tests, without the requests that lock out 
   expect(text).not.toMatch(/x7Kq92LmPz41|Zr8vB3nQ5wT1/);
   expect(text).not.toMatch(/4100\/(?:password|audit)/);
   const output = sandbox.stdout + sandbox.stderr;
-  expect(output).toContain('PUT /password is left out. After it, the login of the client gets 401.');
-  expect(output).toContain('GET /audit is left out. It gets 403 (Forbidden). The tests sent it with other');
+  expect(output).toContain('PUT /password is untested. After it, the login of the client gets 401.');
+  expect(output).toContain('GET /audit is untested. It gets 403 (Forbidden). The tests sent it with other');
+  expect(sandbox.stdout).toContain('"unchecked PUT /password, which the system lists as untested"');
   expect(readFileSync(pathOf('reports/out/.gitignore'), 'utf8')).toBe('*\n');
 });
 
@@ -142,15 +143,37 @@ it('signs up and logs in with linked requests if the system lacks the user of th
   const files = { 'app.js': MEMORY_APP, 'package.json': manifest, '.env.example': '' };
   const { sandbox, pathOf, init } = projectWith(MEMORY_TESTS, files);
   expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
-  expect(sandbox.stdout).toMatch(/^PASSED {2}system, seed 1/m);
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}system, seed 1/m);
   const text = readFileSync(pathOf('lockstep/system.ts'), 'utf8');
   expect(text).toContain("json: { name: '{unique}', email: '{unique}@example.com' }, as: 'register'");
   expect(text).toContain("json: { email: '{register.user.email}' }, as: 'login'");
   expect(text).toContain("authorization: 'Bearer {login.token}'");
-  expect(text).toMatch(/\/\/ Left out.*GET \/links\/hello/);
+  expect(text).toMatch(/untested: \[\s+'GET \/links\/hello',\s+\]/);
   expect(sandbox.stdout + sandbox.stderr).toContain(
     'It gets 404 ({}). It may need data that the tests have put',
   );
+});
+
+it('fails if a write of the tests succeeds in the simulation, but changes nothing', async () => {
+  const app = `${APP.slice(0, APP.indexOf("app.post('/users'"))}
+    export const settings = { isOpen: false };
+    app.post('/visits', async (_request, response) =>
+      response.json(await first('insert into visits select where $1 returning id', [settings.isOpen]) ?? {}));`;
+  const tests = `
+    const { app, pool, settings } = await import('./app.js');
+    settings.isOpen = true;
+    await pool.query('create table visits (id serial)');
+    ${TESTS.slice(TESTS.indexOf('const server'), TESTS.indexOf('const user'))}
+    import assert from 'node:assert';
+    import { once } from 'node:events';
+    await send('/visits', {});
+    server.close().closeAllConnections();
+    await pool.end();`;
+  const { sandbox, pathOf, init } = projectWith(tests, { 'app.js': app });
+  expect(await init(), sandbox.stdout + sandbox.stderr).toBe(2);
+  expect(sandbox.stderr).toContain('no write of the tests works in the simulation');
+  expect(sandbox.stderr).toContain('POST /visits is untested. It succeeds without the write to db');
+  expect(readFileSync(pathOf('lockstep/system.ts'), 'utf8')).toMatch(/untested: \[\s+'POST \/visits'/);
 });
 
 it("quotes the database's error if the tests need tables that nothing has created", async () => {

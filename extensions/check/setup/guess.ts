@@ -39,7 +39,7 @@ export interface Guess {
   /** Absent unless it has been derived from a run of the tests. */
   readonly workload?: Workload;
   /** The workloads to try. Until then, `workload` is the first of them. */
-  readonly drafts?: readonly Draft[];
+  readonly drafts?: readonly [Draft, ...Draft[]];
   readonly leftOut?: readonly LeftOut[];
 }
 

@@ -1,6 +1,5 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../programs/api/project.ts';
 import { NoViewError } from '../../programs/api/sandbox.ts';
 import { formatCount } from '../../../reports/index.ts';
@@ -160,16 +159,13 @@ async function startCandidate(
  * Tries the drafts of a workload until the service accepts the client of one, and writes the system with the most
  * requests that work.
  *
- * @throws {CommandError} if no request works. The file then has all of them, to be corrected.
+ * @throws {CommandError} if no request works, or none that writes. The file stays, to be corrected.
  */
 async function withTriedWorkload(setup: ServiceSetup, host: SetupHost): Promise<ServiceSetup> {
   const { guess, port } = setup;
   if (guess?.drafts === undefined) return setup;
   let { loaded } = setup;
-  let written = guess.workload;
   const use = async (changes: Pick<Guess, 'workload' | 'leftOut'>): Promise<void> => {
-    if (isDeepStrictEqual(changes.workload, written)) return;
-    written = changes.workload;
     write({ ...guess, ...changes, port }, host);
     loaded = await loadSystem(`./${SYSTEM_FILE}`, host.directory);
   };
@@ -177,18 +173,23 @@ async function withTriedWorkload(setup: ServiceSetup, host: SetupHost): Promise<
   const tried: TriedDraft[] = [];
   for (const draft of guess.drafts) {
     if (tried.at(-1)?.isUnauthorized === false) break;
-    await use({ workload: workloadOf(draft) });
+    if (tried.length > 0) await use({ workload: workloadOf(draft) });
     tried.push(await tryDraft(loaded.system, draft, `http://service:${port}`));
   }
-  const { workload, leftOut } = tried.reduce((best, each) =>
+  const { workload, leftOut, hasLostAllWrites } = tried.reduce((best, each) =>
     each.workload.requests.length > best.workload.requests.length ? each : best,
   );
-  const sentences = leftOut.map(({ route, cause }) => `${route} is left out. ${cause}`);
-  if (workload.requests.length === 0)
-    throw new CommandError('system', 'no request of the tests works in the simulation', {
-      notes: [...leftOut.map(({ route, cause }) => `  ${route}: ${cause}`), CORRECT_IT],
-    });
-  await use({ workload, leftOut });
+  const sentences = leftOut.map(({ route, cause }) => `${route} is untested. ${cause}`);
+  // An empty workload would give the user nothing to correct.
+  await use({ workload: workload.requests.length > 0 ? workload : workloadOf(guess.drafts[0]), leftOut });
+  if (workload.requests.length === 0 || hasLostAllWrites)
+    throw new CommandError(
+      'system',
+      `no ${hasLostAllWrites ? 'write' : 'request'} of the tests works in the simulation`,
+      {
+        notes: [...sentences.map((each) => `  ${each}`), CORRECT_IT],
+      },
+    );
   return {
     ...setup,
     loaded,

@@ -44,13 +44,10 @@ export function systemText(guess: Guess, credentials: Variables = {}): string {
   const hasCredentials = Object.keys(credentials).length > 0;
   const client =
     Object.keys(workload?.client ?? {}).length === 0 ? '' : expressionOf(workload?.client, credentials);
-  const requests = [
-    ...(workload?.requests ?? []).map((request) => `      ${expressionOf(request, credentials)},\n`),
-    ...leftOut.map(
-      ({ route }) =>
-        `      // Left out, because it was rejected or locked the client out: ${maskText(route)}\n`,
-    ),
-  ];
+  const requests = (workload?.requests ?? []).map(
+    (request) => `      ${expressionOf(request, credentials)},\n`,
+  );
+  const untested = [...new Set(leftOut.map(({ route }) => `    ${quoted(maskText(route))},`))];
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';
   const optionsOf = (role: ServerRole): string => {
     const forSql = [
@@ -108,6 +105,9 @@ export function systemText(guess: Guess, credentials: Variables = {}): string {
       : workload !== undefined
         ? `  requests: {\n    client: [\n${requests.join('')}    ],\n  },`
         : `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
+    ...(untested.length === 0
+      ? []
+      : ['  // The tests reach these routes, but no seed does.', '  untested: [', ...untested, '  ],']),
     '});',
     '',
   ].join('\n');

@@ -1,6 +1,7 @@
 /* Loads and runs the programs of a system, and reads what they have done. */
 
 export { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
+export { trackCalls } from '../calls/call-log.ts';
 export { nodeFor } from '../os/tcp/missing-server.ts';
 export type { MissingHost } from '../os/tcp/missing-server.ts';
 export { shortenContent } from '../runtime/labels/short-text.ts';

@@ -32,6 +32,7 @@ const AUDITS: { readonly [K in keyof Required<SystemTemplate>]: readonly Audit[]
   properties: [propertyAudit],
   defaultProperties: IN_EVERY_RUN,
   accept: 'Each run reports which of them it had, and a campaign names those that none had.',
+  untested: [untestedAudit],
   consensus: [consensusAudit],
   headlines: ONLY_IN_REPORTS,
   requests: [requestAudit],
@@ -76,6 +77,11 @@ export function definitionAudit(run: Omit<AuditedRun, 'view' | 'claim'>): RunObs
       };
     },
   };
+}
+
+function untestedAudit({ definition, claim }: AuditedRun): void {
+  for (const each of definition.untested)
+    claim(gap(each, 'which the system lists as untested', 'Test it, and remove it from that list.'));
 }
 
 /** The seeds' networks are slower than this, so a protocol whose timers are all shorter has probably mistaken the unit. */

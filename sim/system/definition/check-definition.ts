@@ -38,6 +38,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   properties: true,
   defaultProperties: true,
   accept: true,
+  untested: true,
   consensus: true,
   headlines: true,
   requests: true,
@@ -153,6 +154,7 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
   for (const [name, machine] of machines)
     if (typeof machine === 'string' && machines.has(machine) && machines.get(machine) !== machine)
       return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
+  if (!Array.isArray(definition.untested)) return "untested must be a list, such as ['PUT /password']";
   if (!Array.isArray(properties) || properties.length + stated === 0)
     return 'properties must contain at least one property, or objectives one objective: a run that checks nothing shows nothing';
   return (

@@ -80,6 +80,7 @@ export function normalize(stated: SystemParts<DeclaredSettings>): NormalDefiniti
     properties: parts.properties ?? [],
     defaultProperties: parts.defaultProperties ?? 'auto',
     accept: parts.accept ?? [],
+    untested: parts.untested ?? [],
     consensus: consensus && parseConsensus(consensus),
     headlines: parts.headlines ?? [],
     requests: parts.requests ?? {},

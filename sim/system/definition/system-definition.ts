@@ -80,6 +80,8 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   readonly defaultProperties?: boolean | 'auto';
   /** Known failures that are counted, and do not fail a run. The report of a failure has the entry. Default: none. */
   readonly accept?: readonly AcceptedFailure[];
+  /** What the system is known to leave out, such as a route. Each makes the verdict incomplete until it is accepted. Default: none. */
+  readonly untested?: readonly string[];
   /** Declares the members a consensus cluster. That adds its properties, and aims faults and requests by role. */
   readonly consensus?: Consensus;
   /** The properties that summaries lead with. Default: all of them, if they are few. */

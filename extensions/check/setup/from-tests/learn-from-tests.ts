@@ -26,7 +26,7 @@ export async function learnFromTests(
 ): Promise<(guess: Guess) => Guess> {
   const { requests, variables = {} } = await recordTests(command, loaded, host, { isSetup: true });
   const { drafts, state } = draftsOf(requests) ?? {};
-  if (drafts === undefined || drafts[0].routes.length === 0)
+  if (drafts === undefined || workloadOf(drafts[0]).requests.length === 0)
     throw new CommandError('usage', 'the tests have made no successful request that a system can repeat', {
       notes: [`Their output is in ${join(dirname(loaded.path), 'recorded', 'output.log')}.`],
     });

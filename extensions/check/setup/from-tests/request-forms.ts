@@ -44,7 +44,7 @@ export function literalRequest({ recorded, text, json }: Exchange): HttpRequest 
     method,
     url,
     ...(headers.length > 0 && { headers: Object.fromEntries(headers) }),
-    ...(isJson ? { json } : text !== '' && { body: text }),
+    ...(isJson ? { json } : text !== null && text !== '' && { body: text }),
   };
 }
 

@@ -11,6 +11,7 @@ function tried(paths: string[][], statusOf: (path: string) => number, client: Dr
     forms: [request(first), ...others.map(request)],
     hasOtherCredentials: false,
     before: null,
+    writesTo: [],
   }));
   const trial = new Trial({ client, routes });
   const calls = trial.calls();

@@ -13,7 +13,9 @@ export type Calls<Result = void> = Generator<Call, Result, HttpResponse>;
 
 const statusOf = ({ status, error = '' }: HttpResponse): number | undefined => status ?? loginStatusIn(error);
 const isSuccess = ({ status = Infinity }: HttpResponse): boolean => status < 400;
-const isRead = ({ method = '' }: HttpRequest): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
+
+/** Whether a request is meant to change nothing. */
+export const isRead = ({ method = '' }: HttpRequest): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
 
 /** Whether the request itself is at fault. A server error may be a bug of the service, and a rate limit shows nothing. */
 function isRejection(response: HttpResponse): boolean {
@@ -26,6 +28,10 @@ function isRejection(response: HttpResponse): boolean {
 export class Trial {
   /** The write after which the client could not authenticate, with the status that shows it. The trial must end there. */
   lockOut: { readonly route: Route; readonly status: number } | null = null;
+  /** The databases to which a write has been committed since the last request was sent. Its runner adds them. */
+  readonly written = new Set<string>();
+  /** The routes that have written to each database to which they wrote in the tests. */
+  private readonly writers = new Set<Route>();
   private readonly draft: Draft;
   private readonly working = new Map<Route, HttpRequest>();
   /** The first form of each route that has failed in another way than by a rejection. */
@@ -68,6 +74,11 @@ export class Trial {
     return rejection === undefined ? { form: form ?? route.forms[0] } : { rejection };
   }
 
+  /** Whether a route has succeeded, but never with the writes that it had in the tests. */
+  isIdle(route: Route): boolean {
+    return this.working.has(route) && !this.writers.has(route);
+  }
+
   /** Chooses the first form that succeeds twice, or else the first that succeeds. Returns whether it was a successful write. */
   private *attempt(route: Route): Calls<boolean> {
     const known = this.working.get(route);
@@ -94,10 +105,13 @@ export class Trial {
 
   private *succeeds(route: Route, request: HttpRequest): Calls<boolean> {
     this.pending.set(route, request);
+    this.written.clear();
     let response = yield { request };
     // The client now logs in again. The witness may have ended its session.
     if (response.status === 401 && this.witness?.isAnonymous === true) response = yield { request };
     this.pending.delete(route);
+    if (isSuccess(response) && route.writesTo.every((node) => this.written.has(node)))
+      this.writers.add(route);
     if (isSuccess(response)) return true;
     if (!isRejection(response)) this.failing.getOrInsert(route, request);
     else if (this.rejections.get(route)?.status === undefined) this.rejections.set(route, response);

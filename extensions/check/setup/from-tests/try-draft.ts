@@ -5,18 +5,19 @@ import {
   loginStatusIn,
   runWhile,
   shortenContent,
+  trackCalls,
   withNeutralLocale,
 } from '../../../programs/api/simulation.ts';
 import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
 import { START_MICROS } from '../first-start.ts';
-import { Trial } from './trial.ts';
+import { Trial, isRead } from './trial.ts';
 import type { Call } from './trial.ts';
 import { workloadOf } from './workload.ts';
 import type { Draft, Route, Workload } from './workload.ts';
 
 const MAX_TRIAL_MICROS = 3600 * SECOND;
 
-/** A request of the tests that a workload lacks. */
+/** A request of the tests that a workload lacks, or sends without effect. */
 export interface LeftOut {
   /** Its method and path. */
   readonly route: string;
@@ -30,6 +31,8 @@ export interface TriedDraft {
   readonly leftOut: readonly LeftOut[];
   /** Whether the service has refused the client's login or credentials. */
   readonly isUnauthorized: boolean;
+  /** Whether the tests have changed data, and none of those requests remains. */
+  readonly hasLostAllWrites: boolean;
 }
 
 /**
@@ -37,28 +40,44 @@ export interface TriedDraft {
  * rejected, and each after which the client cannot authenticate. After such a lock-out, it begins again without that request.
  */
 export async function tryDraft(system: DefinedSystem, draft: Draft, origin: string): Promise<TriedDraft> {
-  const trial = new Trial(draft);
+  const trial = new Trial({
+    ...draft,
+    routes: draft.routes.filter(({ obstacle }) => obstacle === undefined),
+  });
   await runTrial(system, trial, origin);
-  if (trial.lockOut !== null) {
-    const { route, status } = trial.lockOut;
-    const routes = draft.routes.filter((each) => each !== route);
-    const rest = await tryDraft(system, { ...draft, routes }, origin);
-    const cause = `After it, ${draft.client.login === undefined ? 'the credentials of the client get' : 'the login of the client gets'} ${status}.`;
-    return { ...rest, leftOut: [{ route: nameOf(route), cause }, ...rest.leftOut] };
+  const { lockOut } = trial;
+  if (lockOut !== null) {
+    const obstacle = `After it, ${draft.client.login === undefined ? 'the credentials of the client get' : 'the login of the client gets'} ${lockOut.status}.`;
+    const routes = draft.routes.map((each) => (each === lockOut.route ? { ...each, obstacle } : each));
+    return tryDraft(system, { ...draft, routes }, origin);
   }
   const requests: HttpRequest[] = [];
-  const leftOut: LeftOut[] = [];
+  const causes = new Map<Route, string>();
   let isUnauthorized = false;
   for (const route of draft.routes) {
     const result = trial.resultOf(route);
-    if ('form' in result) requests.push(result.form);
+    if (route.obstacle !== undefined) causes.set(route, route.obstacle);
+    else if ('form' in result) requests.push(result.form);
     else {
       const { status, error = '' } = result.rejection;
       isUnauthorized ||= status === 401 || loginStatusIn(error) !== undefined;
-      leftOut.push({ route: nameOf(route), cause: causeOf(route, result.rejection) });
+      causes.set(route, causeOf(route, result.rejection));
     }
+    if (trial.isIdle(route))
+      causes.set(
+        route,
+        `It succeeds without the write to ${route.writesTo.join(' and ')} that it made in the tests.`,
+      );
   }
-  return { workload: workloadOf(draft, requests), leftOut, isUnauthorized };
+  const recorded = draft.routes.filter(({ writesTo }) => writesTo.length > 0);
+  // A recording does not show the changes of SQLite, files and memory.
+  const writes = recorded.length > 0 ? recorded : draft.routes.filter(({ forms }) => !isRead(forms[0]));
+  return {
+    workload: workloadOf(draft, requests),
+    leftOut: [...causes].map(([route, cause]) => ({ route: nameOf(route), cause })),
+    isUnauthorized,
+    hasLostAllWrites: writes.length > 0 && writes.every((route) => causes.has(route)),
+  };
 }
 
 function nameOf({ forms: [{ method, url }] }: Route): string {
@@ -100,7 +119,10 @@ function runTrial(system: DefinedSystem, trial: Trial, origin: string): Promise<
     const onRespond = (_node: NodeIndex, _id: number, body: unknown, from: NodeIndex): void => {
       if (from < 0) responses.push(body as HttpResponse);
     };
-    const world = createWorld({ ...spec, properties: [], watch: () => ({ onRespond }) });
+    const writes = trackCalls(({ committed, server }) => {
+      if (committed.length > 0) trial.written.add(world.view.name(server));
+    });
+    const world = createWorld({ ...spec, properties: [], watch: () => ({ ...writes, onRespond }) });
     const continues = (): boolean => {
       const response = responses.pop();
       if (response === undefined) return true;

@@ -87,9 +87,27 @@ it('makes new values of unique columns fresh, and keeps those that refer to a ro
   ]);
 });
 
-it('leaves out a logout, and the deletion of a fixed row', () => {
-  const all = [recorded('POST /notes'), recorded('POST /sign-out'), recorded('DELETE /me')];
+it('leaves out a logout, the deletion of a fixed row and a binary body, and says why', () => {
+  const upload = { ...recorded('PUT /avatar'), body: Buffer.from([0xff]).toString('base64') };
+  const all = [recorded('POST /notes'), recorded('POST /sign-out'), recorded('DELETE /me'), upload];
   expect(requestsOf(...all)).toEqual([{ method: 'POST', url: '/notes' }]);
+  const obstacles = draftsOf(all)?.drafts[0].routes.map(({ obstacle }) => typeof obstacle);
+  expect(obstacles).toEqual(['undefined', 'string', 'string', 'string']);
+});
+
+it('keeps a request of one route for each set of tables that it changes', () => {
+  const call = (name: string, ...rows: object[]) => ({
+    ...recorded('POST /rpc', { json: { name } }),
+    after: stateWith(...rows),
+  });
+  const requests = requestsOf(call('list'), call('add', {}), call('add again', {}, {}));
+  expect(requests?.map(({ json }) => json)).toEqual([{ name: 'list' }, { name: 'add' }]);
+});
+
+it('keeps the other requests to the path of the login', () => {
+  const login = recorded('POST /sessions', { json: {}, cookie: 'sid=1' });
+  const requests = requestsOf(login, login, recorded('PUT /sessions', { headers: { cookie: 'sid=1' } }));
+  expect(requests).toEqual([{ method: 'PUT', url: '/sessions' }]);
 });
 
 it('sends JSON as text if it has braces', () => {

@@ -3,7 +3,7 @@ import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
 import type { HttpRequest } from '../../../programs/api/simulation.ts';
 import type { RecordedRequest, RecordedState } from '../../record/test-recording.ts';
 import { CreatedRows, isId } from './created-rows.ts';
-import { exchangesOf } from './exchange.ts';
+import { changesOf, exchangesOf } from './exchange.ts';
 import type { Exchange } from './exchange.ts';
 import { formsOf, isRepeatable, literalRequest, plainName } from './request-forms.ts';
 import type { Context, Forms } from './request-forms.ts';
@@ -30,6 +30,10 @@ export interface Route {
   readonly hasOtherCredentials: boolean;
   /** The data that the tests had when they sent it. */
   readonly before: RecordedState | null;
+  /** The databases that it has changed in the tests, by node name. */
+  readonly writesTo: readonly string[];
+  /** Why no workload can send it. */
+  readonly obstacle?: string | undefined;
 }
 
 /** Makes the paths of a workload into URLs. */
@@ -46,7 +50,7 @@ const LOGOUT = /(?:log|sign)[-_]?(?:out|off)/i;
 const UNIQUE_KEY = /\b(?:UNIQUE|PRIMARY KEY)\b[^(;\n]*\((.*)\)/g;
 
 /**
- * Derives workloads from the requests of tests, each with one request for each route that has succeeded. In the first,
+ * Derives workloads from the requests of tests, each with one request for each route and set of changed tables. In the first,
  * the client has the session of the tests. A second is for a system that lacks their user: it signs up and logs in with
  * ordinary requests. `state` is the data that they need. Returns null if no request has succeeded.
  */
@@ -62,19 +66,25 @@ export function draftsOf(
   const unique = new Set(keys.flatMap(([, columns = '']) => columns.match(/\w+/g) ?? []).map(plainName));
   const session = sessionOf(exchanges, (each) => isRepeatable(each, unique));
   const { login, headers, first } = session;
-  const contextWithout = (path?: string): Context => {
-    const others = exchanges.filter(({ recorded: each }) => each.path !== path && !LOGOUT.test(each.path));
-    return { exchanges: others, rows: new CreatedRows(others), unique };
-  };
+  const contextOf = (kept: readonly Exchange[]): Context => ({
+    exchanges: kept,
+    rows: new CreatedRows(kept),
+    unique,
+  });
+  const signatureOf = ({ recorded: each, fields }: Exchange): string =>
+    [each.method, each.path, ...fields.keys()].join();
+  const withoutLogins = exchanges.filter(
+    (each) => login === null || signatureOf(each) !== signatureOf(login),
+  );
   const drafts: [Draft, ...Draft[]] = [
     {
       client: { ...(login && { login: literalRequest(login) }), ...withHeaders(Object.entries(headers)) },
-      routes: routesOf(contextWithout(login?.recorded.path), session, exchanges),
+      routes: routesOf(contextOf(withoutLogins), session, exchanges),
     },
   ];
   const issued = sessionOf(exchanges, () => true);
   if (issued.login !== null) {
-    const context = contextWithout();
+    const context = contextOf(exchanges);
     const name = context.rows.nameOf(issued.login) ?? '';
     const { constant = [], derived = [] } = Object.groupBy(Object.entries(issued.headers), ([, value]) =>
       value.endsWith('}') ? 'derived' : 'constant',
@@ -88,7 +98,7 @@ export function draftsOf(
 /** Makes a workload of some forms of a draft's requests. Only the responses that a placeholder needs keep their names. */
 export function workloadOf(
   { client, routes }: Draft,
-  requests: readonly HttpRequest[] = routes.map(({ forms }) => forms[0]),
+  requests: readonly HttpRequest[] = routes.flatMap(({ forms, obstacle }) => (obstacle ? [] : forms[0])),
 ): Workload {
   const needed = new Set(requests.flatMap(fieldsNeededBy).map((field) => field.split('.')[0]));
   return {
@@ -118,10 +128,11 @@ function routesOf(
   const byRoute = new Map<string, Route>();
   for (const each of [...exchanges.filter((other) => !isEarlier(other)), ...exchanges.filter(isEarlier)]) {
     const [request] = formsOf(each, { ...context, exchanges: [] });
-    // Such a request would succeed once, and take away a row that others need.
-    if (request.method === 'DELETE' && fieldsNeededBy(request).length === 0) continue;
     const segments = request.url.replace(/\?.*/s, '').split('/');
-    const key = `${request.method} ${segments.map((part) => (isId(part) ? '' : part)).join('/')}`;
+    const changes = changesOf(each);
+    const key = [request.method, segments.map((part) => (isId(part) ? '' : part)).join('/'), changes].join(
+      ' ',
+    );
     byRoute.getOrInsertComputed(key, () => {
       const credentials = credentialsOf(each);
       const isAuthenticated = Object.keys(credentials).length > 0;
@@ -134,8 +145,18 @@ function routesOf(
         forms: [complete(likeliest), ...others.map(complete)],
         hasOtherCredentials: isAuthenticated && !isDeepStrictEqual(credentials, credentialsOf(first)),
         before: each.recorded.before,
+        writesTo: changes.map(([node]) => node),
+        obstacle: obstacleTo(each, request),
       };
     });
   }
   return [...byRoute.values()];
+}
+
+function obstacleTo({ recorded, text }: Exchange, request: HttpRequest): string | undefined {
+  if (text === null) return 'Its body is not text.';
+  if (LOGOUT.test(recorded.path)) return 'It would end the session of the client.';
+  if (request.method === 'DELETE' && fieldsNeededBy(request).length === 0)
+    return 'It would succeed once, and remove a row that other requests need.';
+  return undefined;
 }
