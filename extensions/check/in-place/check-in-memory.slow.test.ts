@@ -400,29 +400,27 @@ describe('the routes', () => {
   );
 
   it(
-    "are compared without the keys of a queue's worker",
+    "are compared without the keys of a queue's worker, but with the other keys of its Redis",
     inVirtualTime(async () => {
       const routes: MemoryRoutes = {
         async jobs({ query, service }) {
           await query(VISIT);
           await service.database
             .connect(service.workspace, { kind: 'redis' })
-            .query('update redis.jobs set n = n + 1');
+            .query('update redis.jobs set n = n + 1 -- jobs:1');
+          await query(`update redis.likes set n = ${(await query('select n from redis.likes')) + 1}`);
         },
       };
       const report = await check(
         async (service) => {
-          service.database.values['redis.jobs'] = 0;
+          Object.assign(service.database.values, { 'redis.jobs': 0, 'redis.likes': 0 });
           await service.send('POST /jobs');
         },
         {},
         { routes },
       );
-      expect(report).toMatchObject({
-        backgroundTables: ['redis.jobs'],
-        checkedRoutes: ['POST /jobs'],
-        ids: [],
-      });
+      expect(report.backgroundTables).toEqual(['redis.jobs']);
+      expect(report.ids).toContain('race POST /jobs (redis.likes)');
     }),
   );
 

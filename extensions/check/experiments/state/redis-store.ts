@@ -92,6 +92,10 @@ const DEFAULT_DATABASES = Array.from({ length: 16 }, (_, number) => number);
 /** A restored key lives at least this long, in milliseconds, so that none expires during an experiment. */
 const MIN_TTL = 600_000;
 
+/** Keys with the same first word form a table, such as `cache.session`. */
+export const tableOfKey = (node: string, key: string): string =>
+  `${node}.${/^([a-z_-]+)(?:$|[:/.])/i.exec(key)?.[1] ?? 'keys'}`;
+
 /** The keys of Redis. Each is a table named `DATABASE:KEY`, as in recordings. */
 export class RedisStore implements Store {
   readonly kind = 'redis';
@@ -153,10 +157,9 @@ export class RedisStore implements Store {
     if (keys.length > 0) await this.admin.evaluate(WRITE, JSON.stringify(keys));
   }
 
-  /** Presents a key as a row. Keys with the same first word form a table, such as `cache.session`. */
+  /** Presents a key as a row. */
   view(table: string, text: string): TableView {
     const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString();
-    const [, prefix = 'keys'] = /^([a-z_-]+)(?:$|[:/.])/i.exec(key) ?? [];
     const rows = (JSON.parse(text) as (RedisRow & { readonly value: unknown })[]).map(
       ({ value, expiresAt }) => ({
         key,
@@ -164,7 +167,7 @@ export class RedisStore implements Store {
         expires: expiresAt === null ? null : new Date(expiresAt).toJSON(),
       }),
     );
-    return { name: `${this.node}.${prefix}`, rows };
+    return { name: tableOfKey(this.node, key), rows };
   }
 }
 

@@ -19,7 +19,6 @@ import { UntestedRoutes } from '../../untested-routes.ts';
 import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST } from '../budget/costs.ts';
-import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { ReportedCrash, RequestLine } from '../../agent/messages/messages.ts';
 import { Confirmations, asUnconfirmed } from './confirmations.ts';
 import { History } from './history.ts';
@@ -341,9 +340,7 @@ export class Explorer implements RequestListener {
       return null;
     }
     this.traits.hasBackgroundWork ||= lab.hasSeenBackgroundWork;
-    if (lab.hasRedisWorker)
-      for (const table of replayed.changed)
-        if (table.startsWith(`${REDIS_NODE}.`)) this.backgroundTables.add(table);
+    for (const table of replayed.changed) if (lab.isUsedByWorker(table)) this.backgroundTables.add(table);
     this.coverage.replayed(label);
     // The request succeeds all the same, but what it does after that effect has not been tried.
     const blocked = whatIsBlocked(lab);

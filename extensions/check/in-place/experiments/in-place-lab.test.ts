@@ -201,7 +201,7 @@ it(
     const state = () => ({
       late: lab.hasWorkedLate,
       background: lab.hasSeenBackgroundWork,
-      worker: lab.hasRedisWorker,
+      worker: lab.isUsedByWorker('redis.visits'),
     });
     const redis = database.connect(workspace, { kind: 'redis' });
     send('/write');
@@ -216,7 +216,7 @@ it(
     setTimeout(() => void redis.query(VISIT), 30);
     const after = await lab.read();
     expect(lab.changes(data.before, after)).toMatchObject([{ added: [{ n: 4 }] }]);
-    expect(lab.hasRedisWorker).toBe(true);
+    expect(lab.isUsedByWorker('redis.visits')).toBe(true);
     expect(lab.isCurrent(data.before)).toBe(true);
     expect(lab.isCurrent(after)).toBe(false);
     lab.beginExperiment();

@@ -186,11 +186,9 @@ export class InPlaceLab implements Lab {
     );
   }
 
-  /** Whether something other than the copies, such as the worker of a queue, has used Redis during the last experiment. */
-  get hasRedisWorker(): boolean {
-    return [...this.options.workspace.connections].some(
-      ({ opener, backgroundAt }) => opener.kind === 'redis' && backgroundAt > this.beganAt,
-    );
+  /** Whether something other than the copies, such as a queue's worker, has used a table of Redis in the last experiment. */
+  isUsedByWorker(table: string): boolean {
+    return this.options.workspace.connections.values().some((each) => each.backgroundTables.has(table));
   }
 
   /** Whether a snapshot is the state from just before the request whose response is being held. */
@@ -261,6 +259,7 @@ export class InPlaceLab implements Lab {
     this.experiments += 1;
     this.beganAt = this.now;
     workspace.actors.clear();
+    for (const { backgroundTables } of workspace.connections) backgroundTables.clear();
     const number = nextId();
     const address = `127.${1 + ((number >> 14) % 127)}.${(number >> 7) % 128}.${1 + (number % 128)}`;
     this.client = this.options.traits.needsClient ? null : address;

@@ -4,13 +4,14 @@ import type { Micros } from '../../../../sim/index.ts';
 import type { Actor, Origin } from '../../experiments/lab/actor.ts';
 import { Gate } from '../../experiments/lab/gate.ts';
 import type { Traffic } from '../../experiments/lab/traffic.ts';
+import { tableOfKey } from '../../experiments/state/redis-store.ts';
 import type { DatabaseCopy, Redirection } from '../databases/database-server.ts';
 import { Peer, TaskQueue } from '../databases/peer.ts';
+import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { DatabaseKind, WriteOrigin } from '../../agent/messages/messages.ts';
 
 /** The workspace of a proxied connection, which attributes its writes to requests and may delay them. */
 export interface ConnectionOwner {
-  readonly now: Micros;
   readonly traffic: Traffic;
   /** Attributes a write to a request. `write` is null for a native client, which does not say what has caused it. */
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null;
@@ -64,8 +65,8 @@ export class ProxiedConnection {
   readonly gate: Gate<Origin>;
   /** The request that has caused the last write on this connection, or null if none has caused it. */
   lastActor: Actor | null = null;
-  /** The time of the last write on this connection that no request had caused. */
-  backgroundAt: Micros = 0;
+  /** For Redis, the tables that may be named in the writes which no request has caused. Each experiment clears them. */
+  readonly backgroundTables = new Set<string>();
   /**
    * The open transaction, or null. It is recomputed from the gate whenever the server sends the client data.
    */
@@ -169,7 +170,8 @@ export class ProxiedConnection {
       this.unwatchedRequest =
         origin === null && !this.isOfExperiment ? (write?.request ?? undefined) : undefined;
       this.lastActor = origin?.actor ?? null;
-      if (origin === null) this.backgroundAt = owner.now;
+      if (origin === null && this.opener.kind === 'redis')
+        for (const word of String(data).split(/\s+/)) this.backgroundTables.add(tableOfKey(REDIS_NODE, word));
       this.gate.received(data);
       owner.moved();
     };

@@ -187,7 +187,7 @@ describe('a proxied connection', () => {
       actor.fault = { kind: 'break-after', at: { ...actor.calls[0], occurrence: 1 } };
       await client.query(READ, { request: 1 }).catch(() => undefined);
       expect(client.isOpen()).toEqual(survives);
-      expect(client.proxied.backgroundAt).toBe(0);
+      expect(client.proxied.backgroundTables.size).toBe(0);
     }),
   );
 
