@@ -73,3 +73,24 @@ it.runIf(ON_LINUX).each(['', 'echo Clean install a project >&2;'])(
     });
   },
 );
+
+it.runIf(ON_LINUX)('gives the scripts no address of a real server', async () => {
+  const folder = temporaryProject({
+    'package.json': BUILD,
+    'package-lock.json': '',
+    'bin/npm': `-> ${STUB}`,
+  });
+
+  await installAndBuild(folder, 'v1', {
+    PATH: join(folder, 'bin'),
+    ENDING: 'echo $PRIMARY $PGHOST $DB_HOST $npm_config_registry >> seen',
+    PRIMARY: 'postgresql://ann:secret@127.0.0.1/shop?host=/run/postgresql',
+    PGHOST: '/run/postgresql',
+    DB_HOST: '127.0.0.1:5432',
+    npm_config_registry: 'http://127.0.0.1:4873/',
+  });
+
+  const host = 'no-server-for-an-old-release.invalid';
+  const line = `postgresql://${host} ${host} ${host} http://127.0.0.1:4873/\n`;
+  expect(readFileSync(join(folder, 'seen'), 'utf8')).toBe(line + line);
+});

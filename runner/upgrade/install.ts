@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { serverVariable } from '../../platform/server-variables.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
 import type { PackageManager } from '../../reports/package-manager.ts';
@@ -8,6 +9,9 @@ import { upgradeError } from './repository.ts';
 
 /** Lines of a failed command's output that the error shows. */
 const LAST_LINES = 12;
+
+/** RFC 6761 reserves this domain. The name tells the reader of a script's error why it has failed. */
+const NO_HOST = 'no-server-for-an-old-release.invalid';
 
 /**
  * Installs the dependencies of a folder if it has a lock file, and runs its script `build`, or else those of its workspaces.
@@ -27,7 +31,7 @@ export async function installAndBuild(
     more: Host['environment'] = {},
   ): Promise<void> => {
     for (const command of commandsOf(manager)) {
-      const result = await run([...command, ...args], folder, { ...env, ...more });
+      const result = await run([...command, ...args], folder, { ...withoutServers(env), ...more });
       if (result === 'succeeded') return;
       if (result !== 'not found')
         throw upgradeError(`${failure}: ${manager.name} ${args.slice(0, 2).join(' ')} reports`, result);
@@ -44,6 +48,19 @@ export async function installAndBuild(
   const build =
     scripts?.['build'] !== undefined ? ['run', 'build'] : isWorkspace ? manager.buildAll : undefined;
   if (build !== undefined) await execute(build, `${release} cannot be built`);
+}
+
+/**
+ * Points the variables that name a server at a host that cannot exist, so that a script which migrates fails instead of
+ * changing a real database. They stay set, because tools such as `prisma generate` only require that.
+ */
+function withoutServers(env: Host['environment']): Host['environment'] {
+  const entries = Object.entries(env).map(([name, value = '']) => {
+    const part = serverVariable(name, value, 'postgres')?.part;
+    const isAddress = value !== '' && (part === 'url' || part === 'address' || part === 'host');
+    return [name, isAddress ? value.replace(/(?<=:\/\/).*|^(?!.*:\/\/).*/s, NO_HOST) : env[name]] as const;
+  });
+  return Object.fromEntries(entries);
 }
 
 /** The ways to start a package manager; the first that exists counts. Corepack provides the version in `packageManager`. */
