@@ -1,16 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
-import {
-  FAILURES,
-  KILLED_EARLY,
-  NOTE_SERVER,
-  READS,
-  brokenNotes,
-  interrupting,
-  put,
-  failingAfterRestart,
-  killedAt,
-} from '../dev/reasons/testing/unearned-passes.ts';
+import { FAILURES, KILLED_EARLY, brokenNotes, killedAt } from '../dev/reasons/testing/unearned-passes.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { KILL, accepting, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
 
@@ -66,36 +56,91 @@ requests: [{ at: 5s, node: ann, body: { url: 'http://app/' } }, { at: 9s, node: 
 
 describe('after an interrupted request', () => {
   const parts = '...service, properties: [answersInTheEnd()]';
-  const undecided = {
-    observed: '',
-    undecided: expect.stringContaining('may be due to a write') as string,
-  };
+  const isServed = ', isServed: ({ status }) => status < 400';
+  /** Kills the service at this time, beside requests at 2 s, 6 s and so on. */
+  const killing = (ms: number, ...bodies: string[]): string =>
+    `duration: 30s\nfaults: [{ at: ${ms}ms, crash: app, signal: SIGKILL }]
+requests: [${bodies.map((body, n) => `{ at: ${2 + 4 * n}s, node: ann, body: ${body} }`).join()}]`;
+  const send = (method: string, path: string, id = 'a'): string =>
+    `{ url: 'http://app/${path}', method: ${method}, headers: { id: '${id}' } }`;
+  const thrice = (body: string): string[] => [body, body, body];
+  const READS = thrice(send('GET', 'note'));
 
-  it.each(['', ', isServed: ({ status }) => status < 400'])('a resource may stay missing%s', async (more) => {
-    const scenario = interrupting(put('a'), put('b'), ...READS);
-    expect(await campaignOf(parts + more, NOTE_SERVER, scenario)).toMatchObject(undecided);
+  /** A write of the id `a` creates the note, and holds a lock meanwhile. */
+  const notes = (whileLocked = 200): string =>
+    server(`if (request.url === '/' && request.headers.id === 'a') {
+        fs.writeFileSync('lock', ''); await new Promise((done) => setTimeout(done, 200)); fs.renameSync('lock', 'note');
+      } else status = !fs.existsSync('lock') || ${whileLocked} === 200 ? (fs.existsSync('note') ? 200 : 404) : ${whileLocked}`);
+
+  it.each([
+    ['a write of another kind', '', [send('PUT', ''), ...READS]],
+    ['such a write, with isServed', isServed, [send('PUT', ''), ...READS]],
+    ['a write of the same kind', '', [send('PUT', ''), ...thrice(send('PUT', '', 'b'))]],
+    ['a GET that writes', '', [send('GET', ''), ...READS]],
+  ])('a resource may stay missing if that is %s', async (_name, more, bodies) => {
+    const result = await campaignOf(parts + more, notes(), killing(2100, ...bodies));
+    expect(result.observed).toBe('');
+    expect(result.undecided).not.toContain('after a fault');
+  });
+
+  it('a resource may stay missing although an earlier one with a unique name exists', async () => {
+    const app = server(
+      "if (request.method === 'PUT') fs.writeFileSync(`.${request.url}`, ''); else if (!fs.existsSync(`.${request.url}`)) status = 404",
+    );
+    const [write, read] = [send('PUT', '{unique}'), send('GET', '{lastUnique}')];
+    const scenario = killing(9990, write, read, write, ...thrice(read));
+    expect((await campaignOf(parts, app, scenario)).outcome).toBe('passed');
   });
 
   it.each([
-    ['a read', "{ url: 'http://app/' }", READS[0]],
-    ['a write of the same route', put('a'), put('a')],
-  ])('a refusal fails if that is %s', async (_name, lost, later) => {
-    const scenario = interrupting(lost, later, later, later);
+    [409, 'the status 409 of GET http://app/note'],
+    [503, 'the outage of GET http://app/note after a fault'],
+  ])('a lock that it leaves behind fails with the status %i', async (status, subject) => {
+    const requests = ", requests: { ann: [{ url: 'http://app/note' }] }";
+    const scenario = killing(2100, send('PUT', ''), ...READS, send('PUT', 'other', 'b'));
+    const { acceptable } = await campaignOf(parts + requests, notes(status), scenario);
+    expect(acceptable).toContain(`observed ${subject}`);
+  });
+
+  it('a denial of all later requests fails', async () => {
+    const scenario = killing(1990, send('PUT', ''), ...READS);
     expect((await campaignOf(parts, forgetful(401), scenario)).observed).toContain('the status 401');
   });
 
-  const violated = { observed: expect.stringContaining('the outage of get') as string };
   it.each([
-    ["throw new Error('not found')", undecided],
-    ['return false', undecided],
-    ["throw new Error('connect ECONNREFUSED')", violated],
-  ])('a function that lacks its write may %s only on purpose', async (code, expected) => {
-    const app = `let exists; setInterval(() => {}, 1e6);
+    ["throw new Error('not found')", ''],
+    ['return false', ''],
+    ["throw new Error(isRestarted ? 'the pool is closed' : 'not found')", 'the outage of get()'],
+  ])('judges a function that lacks its write, and runs: %s', async (code, observed) => {
+    const app = `import * as fs from 'node:fs'; let exists; setInterval(() => {}, 1e6);
+      const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');
       export function create() { exists = true; return true; }
       export function get() { if (!exists) ${code}; return true; }`;
     const calls = `...store, requests: { app: [{ call: 'create' }, { call: 'get' }] }, properties: [answersInTheEnd()]`;
-    const scenario = interrupting('{ call: create }', '{ call: get }').replaceAll('ann', 'app');
-    expect(await campaignOf(calls, app, scenario)).toMatchObject(expected);
+    const scenario = killing(1990, '{ call: create }', '{ call: get }').replaceAll('ann', 'app');
+    const result = await campaignOf(calls, app, scenario);
+    expect(result.observed.replace(/ after a fault.*/, '')).toBe(observed);
+    expect(result.undecided).not.toContain('after a fault');
+  });
+});
+
+it.each([
+  ['', 'passed'],
+  [", properties: [answersInTheEnd({ recoversWithin: '1m' })]", 'violated'],
+  [", recovery: '2m'", 'violated'],
+])('judges a refusal that ends after five minutes%s', async (deadline, outcome) => {
+  const app = brokenNotes('if (Date.now() < began + 5 * 60_000) status = 409');
+  expect((await campaignOf(killedAt('3', "['notes']") + deadline, app)).outcome).toBe(outcome);
+});
+
+it("a campaign fails if a mock's fault causes a refusal for good", async () => {
+  const api = "httpService({ host: 'api', faults: ['error'], routes: { 'GET /': () => ({}) } })";
+  const parts = `...serviceOf(program('./app.mjs'), { api: ${api} }), duration: '20s', properties: [answersInTheEnd()]`;
+  const app = server("if ((isLocked ||= !(await fetch('http://api/')).ok)) status = 409", 'let isLocked;');
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  expect(await campaignIn(sandbox, parts, { files: { 'app.mjs': app }, seeds: 8 })).toMatchObject({
+    observed: expect.stringContaining('the status 409') as string,
   });
 });
 
@@ -144,28 +189,69 @@ it('a summary counts the runs with observed failures, marks their property, and 
   expect(sandbox.stdout).toContain('✗ answers-in-the-end');
 });
 
-it.each([
-  ['one function', '(function total() { null.total; })()', 1],
-  [
-    'two functions',
-    "request.url === '/a' ? (function a() { null.total; })() : (function b() { null.total; })()",
-    2,
-  ],
-  ['an anonymous handler', 'null.total', 2],
-])(
-  'an error of faulty code in %s that breaks two routes has its own entries',
-  async (_name, code, entries) => {
-    const app = failingAfterRestart(code).replace('count === 1', 'count < 3');
-    expect((await campaignOf(killedAt('3', "['a', 'b']"), app)).acceptable).toHaveLength(entries);
-  },
-);
+describe('an error that is logged soon after a fault', () => {
+  const failing = (code: string): string =>
+    server(
+      `try { if (isRestarted && count < 3) { ${code} } } catch (error) { console.error(error); status = 500; }`,
+      "const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');",
+    );
+  const parts = killedAt('3', "['a', 'b']");
+  /** Returns the signature of the first failure. */
+  async function failureOf(code: string, ...accepted: string[]): Promise<string | undefined> {
+    const sandbox = new Sandbox();
+    onTestFinished(() => sandbox.remove());
+    await campaignIn(sandbox, `${parts}, ${accepting(accepted)}`, {
+      files: { 'app.mjs': failing(code) },
+      seeds: 1,
+    });
+    return (JSON.parse(sandbox.stdout) as { distinct?: { signature: string }[] }).distinct?.[0]?.signature;
+  }
 
-it('the entry for one error of faulty code does not accept another in the same file', async () => {
-  const { acceptable } = await campaignOf(killedAt('3'), failingAfterRestart('null.total'));
-  const parts = `${killedAt('3')}, ${accepting(acceptable)}`;
-  expect(await campaignOf(parts, failingAfterRestart('null.price'))).toMatchObject({
-    outcome: 'violated',
-    acceptable: [expect.stringMatching(/^observed the server errors from .*app\.mjs \(.*'price'/)],
+  it('is no failure if it is thrown on purpose', async () => {
+    expect(await failureOf("throw new Error('not connected yet')")).toBeUndefined();
+  });
+
+  it.each([
+    ['one function', '(function total() { null.total; })()', false],
+    [
+      'two functions',
+      "request.url === '/a' ? (function a() { null.total; })() : (function b() { null.total; })()",
+      true,
+    ],
+    ['an anonymous handler', 'null.total', true],
+    ['two properties', "(function sum() { null[request.url === '/a' ? 'total' : 'price']; })()", true],
+  ])(
+    'fails if faulty code in %s breaks two routes, with an entry for each cause',
+    async (_name, code, hasTwo) => {
+      const first = await failureOf(code);
+      expect(first).toMatch(/^no-server-errors .* from faulty code.* app\.mjs/);
+      expect((await failureOf(code, first ?? '')) !== undefined).toBe(hasTwo);
+    },
+  );
+});
+
+describe.each([
+  ['answers-in-the-end', 'status = 503'],
+  ['no-crash', "process.nextTick(() => { throw new Error('no version'); })"],
+  ['no-crash', ';', "spawnSync('git', ['describe']).stdout.toString();"],
+  ['the status 401', 'status = 401'],
+])('%s after a command that the simulation lacks', (subject, code, atStart = '') => {
+  const parts = killedAt('3');
+  const app = server(
+    `if (isRestarted && spawnSync('git', ['describe']).error) ${code}`,
+    `import { spawnSync } from 'node:child_process'; const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', ''); ${atStart}`,
+  );
+
+  it('is not blamed on the program', async () => {
+    const { outcome, undecided } = await campaignOf(parts, app);
+    expect(outcome).toMatch(/incomplete|vacuous/);
+    expect(undecided).toMatch(new RegExp(`${subject}.* something that is not simulated`));
+  });
+
+  it('fails once the program tolerates that', async () => {
+    const nodes =
+      "nodes: { app: program('./app.mjs', { tolerate: ['the command git'] }), ann: httpClient() }";
+    expect((await campaignOf(`${parts}, ${nodes}`, app)).outcome).toBe('violated');
   });
 });
 
@@ -178,7 +264,7 @@ it('a TypeError after a command that the simulation lacks is no failure', async 
     // No run has decided `no-server-errors`, which is required.
     outcome: 'vacuous',
     observed: '',
-    undecided: expect.stringContaining('which followed something that is not simulated') as string,
+    undecided: expect.stringContaining('after something that is not simulated') as string,
   });
 });
 
@@ -218,9 +304,7 @@ it('the entry for one undecided check does not accept another of the same proper
   const second = await campaignOf(`${parts}, ${accepting(first.acceptable)}`, app);
 
   expect(
-    [first, second]
-      .map(({ undecided }) => /find the command git before (\S+ \S+)/.exec(undecided)?.[1])
-      .sort(),
+    [first, second].map(({ undecided }) => /not simulated: (\S+ \S+)/.exec(undecided)?.[1]).sort(),
   ).toEqual(['GET http://app/tag', 'GET http://app/version']);
 });
 

@@ -3,7 +3,7 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { controlInput, withTestedSuspicions } from '../../platform/programs/control-run.ts';
+import { withTestedSuspicions } from '../../platform/programs/control-run.ts';
 import { decidingOutcome, mayOmitFaults } from '../../runner/run/without-faults.ts';
 import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
@@ -53,9 +53,7 @@ export async function definedSubject(
     async run(seed) {
       const input = inputOf(seed);
       showNextRun();
-      return withTestedSuspicions(await outcomeOf(input), (kind) =>
-        observe(controlInput(system, input, kind)),
-      );
+      return withTestedSuspicions(await outcomeOf(input), (control) => observe(control(input, system)));
     },
     async repeat(seed, first) {
       // Programs read clocks and random numbers, and get those of the simulation.

@@ -75,7 +75,7 @@ async function outcomeOf(prepared: PreparedRun): Promise<Outcome> {
   const outcome = await decidingOutcome(await prepared.run(yieldNow), (omitted) =>
     prepared.withoutFaults?.(omitted).run(yieldNow),
   );
-  return withTestedSuspicions(outcome, (kind) => prepared.runControl?.(kind, yieldNow));
+  return withTestedSuspicions(outcome, (control) => prepared.runControl?.(control, yieldNow));
 }
 
 /**

@@ -1,42 +1,67 @@
 import { expect, it } from 'vitest';
-import { failure, met, seen as seenAt, suspected } from '../../sim/checks/property/claim.ts';
+import { failure, suspected } from '../../sim/checks/property/claim.ts';
 import type { Claim } from '../../sim/checks/property/claim.ts';
+import { SECOND } from '../../sim/index.ts';
 import { withTestedSuspicions } from './control-run.ts';
 
-const REFUSAL = suspected(failure('the 401', 'which lasted'), 'answers', {
-  kind: 'without-faults',
-  contrary: 'the success',
-  since: 50,
-});
+const refusalFor = (seconds?: number): Claim =>
+  suspected(failure('the 401', 'which lasted'), 'answers', {
+    kind: 'without-faults',
+    series: [{ group: 'get', refusal: 'x', since: 4 * SECOND, seconds }],
+  });
+const REFUSAL = refusalFor(6);
 const OUTAGE = suspected(failure('the outage', 'which lasted'), 'answers', {
   kind: 'prolonged',
   cause: 'The request is a.',
 });
 
-async function statusAfter(claim: Claim, control: object | undefined): Promise<string> {
-  const { claims } = await withTestedSuspicions(
-    { claims: [claim] },
-    () => control && Promise.resolve(control),
-  );
-  const [open] = claims.filter(({ isMet }) => !isMet);
-  return open === undefined ? 'refuted' : open.severity === 'failure' ? 'confirmed' : 'open';
+async function statusAfter(claim: Claim, ...controls: readonly (object | undefined)[]): Promise<string> {
+  const next = controls.values();
+  const { claims } = await withTestedSuspicions({ claims: [claim] }, () => {
+    const control = next.next().value;
+    return control && Promise.resolve(control);
+  });
+  return claims.length === 0 ? 'refuted' : claims[0].severity === 'failure' ? 'confirmed' : 'open';
 }
 
-const seen = (times: Record<string, number>, ...more: Claim[]) => ({
-  result: { violation: null },
-  claims: [...Object.entries(times).map(([subject, at]) => seenAt(subject, at)), ...more],
+/** Each character is a request: `.` is granted, and `x` gets the suspect refusal. `^` is an upgrade, and `!` a violation. */
+const runOf = (outcomes: string) => ({
+  result: { violation: outcomes.endsWith('!') ? {} : null },
+  exchanges: Array.from(outcomes.replace(/[!^]/, ''), (refusal, at) => ({
+    at: at * SECOND,
+    groups: ['get'],
+    refusal: refusal === '.' ? null : refusal,
+    faultsEndAt: outcomes.slice(0, at + 1).includes('^') ? outcomes.indexOf('^') * SECOND : -Infinity,
+  })),
 });
 
 it.each([
-  ['still succeeds when the refusals began', seen({ 'the success': 50 }), 'confirmed'],
-  ['ends before they began, as if before a token expires', seen({ 'the success': 49 }), 'open'],
-  ['has that refusal now and then', seen({ 'the success': 60, 'the 401': 10 }), 'open'],
-  ['ends in that refusal too', seen({ 'the 401': 60 }, met('the 401')), 'refuted'],
-  ['never succeeds either', seen({ 'the 401': 60 }), 'refuted'],
-  ['fails before any success', { result: { violation: {} } }, 'open'],
-  ['cannot be made', undefined, 'open'],
-])('judges a lasting refusal whose run without faults %s', async (_name, control, expected) => {
-  expect(await statusAfter(REFUSAL, control)).toBe(expected);
+  ['serve it', '..........', '..........', 'confirmed'],
+  ['serve it once it has been created', 'xx........', 'xxxxxx....', 'confirmed'],
+  ['serve it, or refuse it in another way', '..........', 'yyyyyyyyyy', 'confirmed'],
+  ['sell out', '......xxxx', '..........', 'refuted'],
+  ['refuse it if the failed requests are omitted', '..........', 'xxxxxxxxxx', 'refuted'],
+  ['never serve it', 'yyyyyyyyyy', '..........', 'refuted'],
+  ['refuse it for about as long now and then', '.xxx......', '..........', 'refuted'],
+  ['refuse it only briefly', '.x...x....', '..........', 'open'],
+  ['end before the refusals began, as if before a token expires', '....', '....', 'open'],
+  ['refuse it since an upgrade', '....^xxxxxx', '....^xxxxxx', 'open'],
+  ['fail at that refusal', '..........', 'xxxxx!', 'open'],
+  ['fail before it', '..........', '..!', 'open'],
+])('judges a lasting refusal whose runs without faults %s', async (_name, all, granted, expected) => {
+  expect(await statusAfter(REFUSAL, runOf(all), runOf(granted))).toBe(expected);
+});
+
+it.each([
+  [19, 'open'],
+  [20, 'confirmed'],
+  [undefined, 'confirmed'],
+])('judges a refusal for %s seconds that comes for two without faults', async (seconds, expected) => {
+  expect(await statusAfter(refusalFor(seconds), runOf('.xx.......'), runOf('..........'))).toBe(expected);
+});
+
+it.each([REFUSAL, OUTAGE])('a suspicion stays open without control runs', async (claim) => {
+  expect(await statusAfter(claim)).toBe('open');
 });
 
 const violating = (cause: string) => ({ violation: { property: 'answers', cause }, properties: [] });

@@ -1,72 +1,177 @@
-import { SEEN, UNCHECKED } from '../../sim/checks/property/claim.ts';
-import type { Suspicion } from '../../sim/checks/property/claim.ts';
-import { withoutFaults } from '../../sim/index.ts';
+import type { RefusalSeries } from '../../sim/checks/property/claim.ts';
+import { MINUTE, SECOND, withoutFaults } from '../../sim/index.ts';
 import type { Claim, DefinedSystem, RunFindings, RunResult, SystemInput } from '../../sim/index.ts';
+import type { Exchange } from '../../sim/runs/results/system-run.ts';
 
-type Observed = Pick<RunFindings, 'claims'> & { readonly result: RunResult };
-
-/**
- * Tests each suspicion of a run in a *control run*, which has the same seed, and either no faults or more time. A shop that
- * sells out does so without faults too, and a service that waits for a lease recovers with more time.
+/*
+ * A *control run* has the seed of a run that looks like a failure, and shows whether a correct system would do the same.
+ *
+ * To a correct service, a fault only decides which requests take effect. So a refusal is its own behaviour if it also comes
+ * without faults: either with all requests, as when a shop sells out, or with only the granted ones, as when the request that
+ * creates a resource is lost. If it comes in neither of these runs, the faults have damaged the service,
+ * unless it ends when the run is given more time, as with a lease.
  */
+
+/** Derives the input of a control run. */
+export type Control = (input: SystemInput, system: DefinedSystem) => SystemInput;
+
+type Observed = Pick<RunFindings, 'claims' | 'exchanges'> & { readonly result: RunResult };
+
+/** It may wait for a recovery as long as the runs that the system generates. */
+const prolonged: Control = ({ span: { chaos, recovery }, ...input }, system) => ({
+  ...input,
+  span: { ...system.generate(0, undefined, {}, true).span, chaos, recovery },
+});
+
+const faultless: Control = (input) => ({ ...withoutFaults(input, { kind: 'all' }), sparesMocks: true });
+
+/** It also omits the requests that have failed since the first fault, apart from the suspect ones and those of the recovery. */
+function onlyGranted(exchanges: readonly Exchange[], suspects: readonly RefusalSeries[]): Control {
+  const isKept = ({ at, groups, refusal, faultsEndAt }: Exchange): boolean =>
+    refusal === null ||
+    faultsEndAt < 0 ||
+    suspects.some(({ group, since }) => at >= since && groups.includes(group));
+  const sent = exchanges.flatMap((each) => {
+    const body = isKept(each) ? each.body : each.substitute;
+    return body === undefined ? [] : { at: each.at, node: each.node, body };
+  });
+  return ({ plan, ...input }, system) => {
+    const { chaos } = input.span;
+    const requests = [
+      ...sent.filter(({ at }) => at < chaos),
+      ...plan.requests.filter(({ at }) => at >= chaos),
+    ];
+    return faultless({ ...input, plan: { ...plan, requests } }, system);
+  };
+}
+
+/** The times after the planned end of a run at which a refused request is repeated. */
+const REPETITIONS = [1, 2, 4, 8, 16].map((minutes) => minutes * MINUTE);
+
+/** It keeps the faults, and repeats the last request of each series for as long as the system may take to recover. */
+function repeating(exchanges: readonly Exchange[], suspects: readonly RefusalSeries[]): Control {
+  const last = new Set(
+    suspects.flatMap(({ group }) => exchanges.findLast(({ groups }) => groups.includes(group)) ?? []),
+  );
+  return (input, system) => {
+    const { plan, span } = input.span.maxRecovery === undefined ? prolonged(input, system) : input;
+    const times = REPETITIONS.map((delay) => span.recovery + delay).filter(
+      (time) => time + MINUTE <= (span.maxRecovery ?? 0),
+    );
+    const again = times.flatMap((time) =>
+      Array.from(last, ({ node, body }) => ({ at: span.chaos + time, node, body })),
+    );
+    const recovery = Math.max(span.recovery, ...times.map((time) => time + MINUTE));
+    return {
+      ...input,
+      plan: { ...plan, requests: [...plan.requests, ...again] },
+      span: { ...span, recovery },
+    };
+  };
+}
+
+/** Makes each suspicion of a run a failure, or drops it. One that its control runs cannot decide stays a gap. */
 export async function withTestedSuspicions<O extends Observed>(
   outcome: O,
-  runControl: (kind: Suspicion['kind']) => Promise<Observed> | undefined,
+  runControl: (control: Control) => Promise<Observed> | undefined,
 ): Promise<O> {
-  const { claims = [] } = outcome;
-  if (claims.every(({ suspicion }) => suspicion === undefined)) return outcome;
-  const controls = new Map<Suspicion['kind'], Observed | undefined>();
-  const test = async (claim: Claim): Promise<Claim | readonly []> => {
-    const { suspicion } = claim;
-    if (suspicion === undefined) return claim;
-    if (!controls.has(suspicion.kind)) controls.set(suspicion.kind, await runControl(suspicion.kind));
-    const control = controls.get(suspicion.kind);
-    const successor =
-      suspicion.kind === 'prolonged' &&
-      control?.claims?.find(
-        (each) => each.suspicion?.kind === 'without-faults' && each.suspicion.cause === suspicion.cause,
-      );
-    return successor ? test(successor) : tested(claim, control);
+  if (outcome.claims?.some(({ suspicion }) => suspicion !== undefined) !== true) return outcome;
+  const runs = new Map<Control, Promise<Observed> | undefined>();
+  const run = (control: Control) => runs.getOrInsertComputed(control, runControl);
+  const afterWait: Claim[] = [];
+  for (const claim of outcome.claims)
+    afterWait.push(
+      ...(claim.suspicion?.kind === 'prolonged' ? waited(claim, await run(prolonged)) : [claim]),
+    );
+  const [exchanges, suspects] = [outcome.exchanges ?? [], afterWait.flatMap(seriesOf)];
+  const [granted, later] = [onlyGranted(exchanges, suspects), repeating(exchanges, suspects)];
+  const test = async (series: RefusalSeries): Promise<'own' | 'damage' | 'unknown'> => {
+    const all = compared(series, await run(faultless));
+    // What does not succeed without faults either was not broken by them.
+    if (all.isAlike || all.neverSucceeds) return 'own';
+    const fewer = compared(series, await run(granted));
+    if (fewer.isAlike) return 'own';
+    if (series.mayEnd === true) {
+      const since = (exchanges.at(-1)?.at ?? 0) + 1;
+      const { serves, hasPassed } = compared({ ...series, since }, await run(later));
+      if (serves || !hasPassed) return serves ? 'own' : 'unknown';
+    }
+    return all.lacksIt && fewer.lacksIt && (all.serves || fewer.serves) ? 'damage' : 'unknown';
   };
-  const results = [];
-  for (const each of claims) results.push(await test(each));
-  return { ...outcome, claims: results.flat() };
-}
-
-/** Returns the input of a control run. A prolonged one may wait as long as the runs that the system generates. */
-export function controlInput(
-  system: DefinedSystem,
-  input: SystemInput,
-  kind: Suspicion['kind'],
-): SystemInput {
-  if (kind === 'without-faults') return withoutFaults(input, { kind: 'all' });
-  const { chaos, recovery } = input.span;
-  return { ...input, span: { ...system.generate(0, undefined, {}, true).span, chaos, recovery } };
-}
-
-function tested(claim: Claim, control: Observed | undefined): Claim | readonly [] {
-  const { key, text, property, suspicion } = claim;
-  if (suspicion === undefined || control === undefined) return claim;
-  const { result, claims = [] } = control;
-  const confirmed = (how: string): Claim =>
-    claim.id?.startsWith(UNCHECKED) === true
-      ? claim
-      : { ...claim, text: `${text}, ${how}`, severity: 'failure' };
-  if (suspicion.kind === 'prolonged') {
-    const { violation, properties } = result;
-    // What one run shows when it is prolonged says nothing about any other, so it meets no claim.
-    if (violation !== null && violation.property === property && violation.cause === suspicion.cause)
-      return confirmed('and which lasted when that run was prolonged');
-    const hasHeld = properties.some((each) => each.id === property && each.status === 'held');
-    return violation === null && hasHeld ? [] : claim;
+  const claims: Claim[] = [];
+  for (const claim of afterWait) {
+    const causes = [];
+    for (const series of seriesOf(claim)) causes.push(await test(series));
+    if (causes.includes('damage'))
+      claims.push(confirmed(claim, 'but never came when that run was repeated without faults'));
+    else if (causes.length === 0 || causes.includes('unknown')) claims.push(claim);
   }
-  const lastSeen = (subject: string | undefined): number =>
-    claims.find((each) => each.kind === SEEN && each.key === subject)?.atMicros ?? -1;
-  if (lastSeen(key) < 0 && lastSeen(suspicion.contrary) >= suspicion.since)
-    return confirmed('but never came when that run was repeated without faults');
-  const refutation = claims.find(
-    (each) => each.kind === claim.kind && each.key === key && each.isMet === true,
+  return { ...outcome, claims };
+}
+
+function seriesOf({ suspicion }: Claim): readonly RefusalSeries[] {
+  return suspicion?.kind === 'without-faults' ? suspicion.series : [];
+}
+
+function confirmed(claim: Claim, how: string): Claim {
+  return { ...claim, text: `${claim.text}, ${how}`, severity: 'failure' };
+}
+
+/** Returns what remains of a suspected outage after the prolonged run. */
+function waited(claim: Claim, control: Observed | undefined): readonly Claim[] {
+  if (control === undefined) return [claim];
+  const { property, suspicion: { cause } = {} } = claim;
+  const { violation, properties } = control.result;
+  const successor = control.claims?.find(
+    (each) => seriesOf(each).length > 0 && each.suspicion?.cause === cause,
   );
-  // What does not succeed without faults either was not broken by them.
-  return refutation ?? (result.violation === null && lastSeen(suspicion.contrary) < 0 ? [] : claim);
+  if (successor !== undefined) return [successor];
+  if (violation !== null && violation.property === property && violation.cause === cause)
+    return [confirmed(claim, 'and which lasted when that run was prolonged')];
+  const hasHeld = properties.some(({ id, status }) => id === property && status === 'held');
+  return violation === null && hasHeld ? [] : [claim];
+}
+
+/** Counts the seconds in which these requests were sent, so that a burst is no longer than one request. */
+export function secondsOf(requests: readonly Pick<Exchange, 'at'>[]): number {
+  return new Set(requests.map(({ at }) => Math.floor(at / SECOND))).size;
+}
+
+/**
+ * Says what the requests of a series have got in a control run. Where requests contend, the length of a row of refusals
+ * varies by chance. So a row that is half as long as the series is alike, and one with a tenth of its length is negligible.
+ */
+function compared(
+  { group, refusal, since, seconds = Infinity }: RefusalSeries,
+  control: Observed | undefined,
+) {
+  const alike = control?.exchanges?.filter(({ groups }) => groups.includes(group)) ?? [];
+  const grants = alike.filter((each) => each.refusal === null);
+  const serves = grants.some(({ at }) => at >= since);
+  /** The rows by the time of the success before them. Refusals before the first success have only waited for it. */
+  const rows = [
+    ...Map.groupBy(
+      alike.filter((each) => each.refusal === refusal && each.at >= (grants[0]?.at ?? 0)),
+      (each) => grants.findLast(({ at }) => at <= each.at)?.at ?? 0,
+    ),
+  ];
+  // A row that begins with an upgrade is no evidence.
+  const isAlike = rows.some(
+    ([from, row]) =>
+      (2 * secondsOf(row) >= seconds || (!serves && row.some(({ at }) => at >= since))) &&
+      row.some(({ faultsEndAt }) => faultsEndAt <= from),
+  );
+  const hasPassed = control?.result.violation === null;
+  const last = alike.at(-1);
+  return {
+    serves,
+    hasPassed,
+    isAlike: hasPassed && isAlike,
+    neverSucceeds: hasPassed && last !== undefined && grants.length === 0,
+    lacksIt:
+      last !== undefined &&
+      last.at >= since &&
+      last.refusal !== refusal &&
+      rows.every(([, row]) => 10 * secondsOf(row) <= seconds),
+  };
 }

@@ -107,6 +107,6 @@ function claimsOfRun(run: CountedRun): readonly Claim[] {
     ...claim,
     runs: 1,
     firstSeed,
-    ...((claim.severity === 'failure' || claim.suspicion !== undefined) && { seeds: [firstSeed] }),
+    ...((claim.severity === 'failure' || claim.property !== undefined) && { seeds: [firstSeed] }),
   }));
 }

@@ -40,7 +40,7 @@ import type {
   Watch,
   World,
 } from '../../sim/index.ts';
-import type { Suspicion } from '../../sim/checks/property/claim.ts';
+import type { Control } from '../../platform/programs/control-run.ts';
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
@@ -221,8 +221,8 @@ export interface PreparedRun {
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
   /** Returns this run without some of its restarts. Absent unless the seed alone has chosen the faults of programs. */
   withoutFaults?(restarts: OmittedFaults): PreparedRun;
-  /** Executes the variant of this run that tests a kind of suspicion. Absent unless the system has programs. */
-  runControl?(kind: Suspicion['kind'], yieldNow: YieldNow): Promise<Outcome>;
+  /** Executes a variant of this run that tests a suspicion. Absent unless the system has programs. */
+  runControl?(control: Control, yieldNow: YieldNow): Promise<Outcome>;
   /** For a result of `withoutFaults`: its argument. */
   readonly omittedFaults?: OmittedFaults;
   /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */

@@ -155,7 +155,9 @@ async function replayOpened(
     ...(nearby && { recheck: nearby.report }),
     ...(request.mutant !== null && { mutant: request.mutant }),
     ...evidenceIn(
-      await guarded(file, () => withTestedSuspicions(own, (kind) => prepared.runControl?.(kind, yieldNow))),
+      await guarded(file, () =>
+        withTestedSuspicions(own, (control) => prepared.runControl?.(control, yieldNow)),
+      ),
     ),
     ...(own.operator === undefined ? {} : { operator: own.operator }),
     ...(own.account === undefined ? {} : { account: own.account }),

@@ -134,7 +134,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const preferred = await preferredRun(prepared, outcome, execution);
   if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
   const tested = await guarded(execution, () =>
-    withTestedSuspicions(outcome, (kind) => prepared.runControl?.(kind, execution.yieldNow)),
+    withTestedSuspicions(outcome, (control) => prepared.runControl?.(control, execution.yieldNow)),
   );
   const report = { ...reportOf(prepared, tested, realMs, execution), files: written?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {

@@ -37,7 +37,6 @@ import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
-import { controlInput } from '../../platform/programs/control-run.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';
@@ -122,8 +121,8 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   if (system.programs !== undefined)
     return {
       ...prepared,
-      runControl: (kind, yieldNow) =>
-        systemRun(loaded, { ...recipe, input: controlInput(system, input, kind) }, host, quick).run(yieldNow),
+      runControl: (control, yieldNow) =>
+        systemRun(loaded, { ...recipe, input: control(input, system) }, host, quick).run(yieldNow),
       system: {
         kind: 'programs',
         hasDatabase: system.programs.some(({ isDatabase }) => isDatabase === true),

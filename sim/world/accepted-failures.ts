@@ -21,8 +21,6 @@ export class AcceptedFailures {
   private readonly hasGaps: boolean;
   /** The outlines of the violations that have been accepted. */
   private readonly outlines = new Set<string>();
-  /** Whether one of them has ended the run. */
-  endsRun = false;
 
   constructor(accept: readonly AcceptedFailure[]) {
     this.bySignature = new Map(accept.map(({ failure, reason }) => [failure, { failure, reason }]));
@@ -77,12 +75,11 @@ export class AcceptedFailures {
     return this.record({ signature: id, outline: id }, { atMicros, message: reason });
   }
 
-  /** Ends the run at an accepted failure of this property. Returns false if the run has had none. */
+  /** Records that the run ends at an accepted failure of this property. Returns false if the run has had none. */
   endAt(property: string): boolean {
     const entry = this.results.find((each) => each.first && acceptedProperty(each) === property);
     if (entry?.first === undefined) return false;
     this.bySignature.set(entry.failure, { ...entry, first: { ...entry.first, endsRun: true } });
-    this.endsRun = true;
     return true;
   }
 

@@ -83,7 +83,10 @@ export class PropertyChecker<T extends ProcessTypes> {
   private waking: Wake | null = null;
   private readonly acceptedFailures: AcceptedFailures;
   private readonly instances: SignatureContext['instances'];
+  /** Whether the run checks no property. Such a run, for example a calibration, must see each crash. */
+  private readonly isUnchecked: boolean;
   private found: Violation | null = null;
+  private isGivenUp = false;
   private lastJump: ClockJump | null = null;
   /** See {@link Reporter.neverStarts}. */
   neverStarted: string | null = null;
@@ -101,8 +104,8 @@ export class PropertyChecker<T extends ProcessTypes> {
     watch: Watch<T> | readonly Watch<T>[] = [],
     { probes, accept = [], instances = [] }: CheckerOptions<T> = {},
   ) {
-    // A run without properties, such as a calibration, must see each crash.
-    this.acceptedFailures = new AcceptedFailures(selected?.length === 0 ? [] : accept);
+    this.isUnchecked = selected?.length === 0;
+    this.acceptedFailures = new AcceptedFailures(this.isUnchecked ? [] : accept);
     this.instances = instances;
     this.probes = probes;
     this.view = view;
@@ -153,7 +156,7 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   /** Whether a monitor has ended the run. */
   get endsRun(): boolean {
-    return this.found !== null || this.neverStarted !== null || this.acceptedFailures.endsRun;
+    return this.found !== null || this.neverStarted !== null || this.isGivenUp;
   }
 
   /** Returns the time until which the monitors need the run to continue, which is at least `end`. */
@@ -195,13 +198,14 @@ export class PropertyChecker<T extends ProcessTypes> {
   }
 
   /** Reports a violation of `no-crash` for an error that a process threw. */
-  nodeCrashed(node: NodeIndex, error: unknown): void {
+  nodeCrashed(node: NodeIndex, error: unknown, notes: readonly unknown[]): void {
     const message = error instanceof Error ? error.message : thrownText(error);
     const { places, remedy: hint, source, frames = [], emitter } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
     const detail = {
       node,
       message,
+      notes,
       expected: 'no uncaught error',
       seen: places === undefined ? `it threw: ${message}` : `it threw at ${places}`,
       ...(hint !== undefined && { remedy: hint }),
@@ -273,13 +277,15 @@ export class PropertyChecker<T extends ProcessTypes> {
     const { info } = tally;
     // A monitor can report a violation while it is being created, before this list is assigned.
     const monitors = this.monitors as readonly Monitor<T>[] | undefined;
-    for (const monitor of monitors ?? []) {
+    for (const monitor of this.isUnchecked ? [] : (monitors ?? [])) {
       const excuse = monitor.excuseFor?.(info, found) ?? null;
-      if (excuse !== null) tally.excuse(excuse, found.seen);
+      const isFatal = excuse !== null && BUILT_IN.includes(info);
+      if (excuse !== null) tally.excuse(excuse, isFatal ? found.message : found.seen);
       else if (monitor.excuses?.(info, found) === true)
         tally.leaveUndecided(`a monitor has excused a violation: ${found.seen}`);
       else continue;
       tally.hasDiscardedViolation = true;
+      if (isFatal) this.giveUp();
       return;
     }
     const detail = { ...found, ...found.more?.() };
@@ -334,12 +340,14 @@ export class PropertyChecker<T extends ProcessTypes> {
     return true;
   }
 
-  /**
-   * Ends the run after a crash or a storm that was reported as an accepted failure of `property`. A step that has thrown
-   * leaves no state to continue from, and a storm would not end.
-   */
+  /** Ends the run after a crash or a storm that was reported as an accepted failure of `property`. */
   private endIfAccepted(property: string): void {
-    if (this.found !== null || !this.acceptedFailures.endAt(property)) return;
+    if (this.found === null && this.acceptedFailures.endAt(property)) this.giveUp();
+  }
+
+  /** Ends the run without evidence. A step that has thrown leaves no state to continue from, and a storm would not end. */
+  private giveUp(): void {
+    this.isGivenUp = true;
     for (const each of this.tallies.values()) each.hasDiscardedViolation = true;
   }
 

@@ -84,6 +84,6 @@ export const FAILURES: Record<string, Case> = {
     wrong: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status === 200`,
     right: `...service, ${KILL}, properties: [answersInTheEnd()], isServed: ({ status }) => status < 500`,
     files: { 'app.mjs': forgetful(409) },
-    says: 'not served according to isServed',
+    says: 'the refusals of GET http://app/, which first came after a fault',
   },
 };

@@ -1,13 +1,13 @@
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { KILL, server } from '../../../gates/testing/small-campaigns.ts';
+import { KILL, forgetful, server } from '../../../gates/testing/small-campaigns.ts';
 import type { Case } from '../../../gates/testing/small-campaigns.ts';
-import { leased } from './unearned-passes.ts';
+import { killedAt, leased } from './unearned-passes.ts';
 
 /* One system for each of the remaining reasons. */
 
 const pathOf = (path: string): string => JSON.stringify(fileURLToPath(new URL(path, import.meta.url)));
-const RAFT = `import { BASIC, smallRaft } from ${pathOf('../../../sim/consensus/testing/small-raft.ts')};
+export const RAFT = `import { BASIC, smallRaft } from ${pathOf('../../../sim/consensus/testing/small-raft.ts')};
   const raft = { nodes: { raft1: smallRaft(3), raft2: smallRaft(3), raft3: smallRaft(3) }, duration: '10s' };
   const writing = { ...BASIC, write: (serial) => ({ serial }) };`;
 const SILENT = '{ ...counter, step: ({ count }) => ({ count: count + 1 }) }';
@@ -37,15 +37,11 @@ export const GAPS: Record<string, Case> = {
     files: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
     says: 'which never succeeded',
   },
-  'a TypeError after a missing command': {
-    wrong: '...service',
+  'a lasting refusal after a missing command': {
+    wrong: killedAt('3'),
     files: {
-      'app.mjs': server(
-        "try { if (count === 2 && isUnlucky) spawnSync('git', ['describe']).stdout.toString(); } catch (error) { console.error(error); status = 500; }",
-        "import { spawnSync } from 'node:child_process'; const isUnlucky = Math.random() < 0.5;",
-      ),
+      'app.mjs': `import { spawnSync } from 'node:child_process'; spawnSync('git', ['describe']); ${forgetful(401)}`,
     },
-    seeds: 10,
     says: 'which followed something that is not simulated',
   },
   'a program that never starts with some seeds': {

@@ -107,35 +107,9 @@ export const leased = (minutes: number): string =>
     `${IS_RESTARTED} const began = Date.now();`,
   );
 
-export const failingAfterRestart = (code: string): string =>
-  server(
-    `try { if (isRestarted && count === 1) { ${code} } } catch (error) { console.error(error); status = 500; }`,
-    IS_RESTARTED,
-  );
-
 const FAILS_ONCE = server('', `${IS_RESTARTED} if (!isRestarted) process.exit(1);`);
 
-/** Sends one request while the service is down, and these afterwards. */
-export const interrupting = (lost: string, ...later: string[]): string =>
-  `duration: 30s\nfaults: [{ at: 1990ms, crash: app, signal: SIGKILL }]
-requests: [${[lost, ...later].map((body, n) => `{ at: ${2 + 4 * n}s, node: ann, body: ${body} }`).join()}]`;
-
-export const put = (id: string): string => `{ url: 'http://app/', method: PUT, headers: { id: ${id} } }`;
-export const READS = Array.from({ length: 3 }, () => "{ url: 'http://app/note' }");
-
-/** It has the note only after `put('a')`. */
-export const NOTE_SERVER = server(
-  "if (request.method === 'PUT') exists ||= request.headers.id === 'a'; else if (!exists) status = 404",
-  'let exists;',
-);
-
 export const OMISSIONS: Record<string, Case> = {
-  'a resource whose creation a fault has prevented, unless that is repeated': {
-    wrong: '...service, properties: [answersInTheEnd()]',
-    files: { 'app.mjs': NOTE_SERVER },
-    scenario: [interrupting(put('a'), put('b'), ...READS), interrupting(put('a'), put('a'), ...READS)],
-    says: 'the recovery of GET http://app/note, because its refusals may be due to a write',
-  },
   'a recovery that takes hours, unlike one that waits for a lease': {
     wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
     files: { 'app.mjs': leased(720) },
@@ -222,11 +196,5 @@ export const FAILURES: Record<string, Case> = {
     files: { 'app.mjs': forgetful(503) },
     rightFiles: { 'app.mjs': leased(2) },
     says: 'the outage of GET http://app/',
-  },
-  'a server error from faulty code soon after a fault, unlike one that the fault explains': {
-    wrong: `...service, ${KILL}, duration: '10s'`,
-    files: { 'app.mjs': failingAfterRestart('null.total') },
-    rightFiles: { 'app.mjs': failingAfterRestart("throw new Error('not connected yet')") },
-    says: 'because faulty code has logged this',
   },
 };

@@ -1,11 +1,12 @@
 import { findingsObserver } from '../../../sim/runs/results/observers.ts';
+import { defineExcuse } from '../../../sim/index.ts';
 import type {
   Claim,
+  Excuse,
   Finding,
-  Micros,
-  Monitor,
   NodeIndex,
   ProcessTypes,
+  PropertyFamily,
   RunObserver,
   WorldView,
 } from '../../../sim/index.ts';
@@ -14,9 +15,10 @@ import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
 import type { AddonNote } from '../runtime/addons/load-addon.ts';
 import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
+import { startingOn } from '../runtime/current.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { isTolerated } from '../runtime/tolerated-errors.ts';
-import { gap, missed } from '../../../sim/checks/property/claim.ts';
+import { LACK, TOLERATE_THE_LACK, gap, met } from '../../../sim/checks/property/claim.ts';
 
 type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
 
@@ -61,58 +63,61 @@ function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unk
   const name = view.name(node);
   const [event, hint] = describe(note);
   const text = `${name} ${event}`;
-  if (isTolerated(text, programOf(view.state(node))?.invocation.tolerate ?? [])) return null;
+  const program = programOf(view.state(node)) ?? startingOn(node);
+  if (isTolerated(text, program?.invocation.tolerate ?? [])) return null;
   return { kind: note.kind, subjects: [name], text, remedy: hint };
 }
 
 /** A program that has continued without something which it may have on a real machine has run other code. */
 export function refusalGaps(findings: readonly Finding[]): readonly Claim[] {
-  const remedy = "If it behaves in the same way without that, name it in the program's option tolerate.";
   return findings
     .filter(({ kind }) => KINDS.has(kind))
     .map(({ subjects: [node], text }) =>
-      gap(`what ${node} does on a real machine`, `because ${text}`, remedy),
+      gap(`what ${node} does on a real machine`, `because ${text}`, TOLERATE_THE_LACK),
     );
 }
 
-/** The hint for an error that follows one of the {@link Lacks}. */
-export const TOLERATE_THE_LACK =
-  "If the program behaves in the same way without that, name it in the program's option tolerate. Lockstep then judges its errors.";
+/** The program may behave correctly on a machine that has the command, the addon or the API. */
+export const NOT_SIMULATED = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a failure after something that is not simulated',
+  remedy: TOLERATE_THE_LACK,
+});
 
 /**
- * Records what the programs of a run have lacked. State can carry the effect to any later time, and messages or a shared disk to
- * any node, so no later error can be blamed on a program. A package has a fallback for its probes, so those explain
- * only the requests during which they fail. They would otherwise hide every error of a service whose package looks for `ldd`.
+ * Blames no violation on a program once one has lacked something in the simulation, and has the run's claims treated alike.
+ * State can carry the effect to any later time, and messages or a shared disk to any node. A package has a fallback for its
+ * probes, so those explain only the response of a request during which they fail. They would otherwise hide every failure of a
+ * service whose package looks for `ldd`.
  */
-export class Lacks implements Monitor<ProcessTypes> {
-  private first: string | undefined;
-  private lastProbe: { readonly at: Micros; readonly text: string } | undefined;
-  private readonly view: WorldView<ProcessTypes>;
-
-  constructor(view: WorldView<ProcessTypes>) {
-    this.view = view;
-  }
-
-  onNote(node: NodeIndex, note: unknown): void {
-    const { text } = refusalIn(this.view, node, note) ?? {};
-    if (text === undefined) return;
-    if ((note as CommandNote).byPackage === true) this.lastProbe = { at: this.view.now, text };
-    else this.first ??= text;
-  }
-
-  /** Returns a lack that can explain the response to a request of this time, such as `app did not find the command git`. */
-  behind(requestedAt: Micros): string | undefined {
-    const { first, lastProbe } = this;
-    return lastProbe !== undefined && lastProbe.at >= requestedAt ? lastProbe.text : first;
-  }
-
-  /** Returns the gap that takes the place of such a request's failure, if a lack can explain it. */
-  gapFor(subject: string, requestedAt: Micros): Claim | undefined {
-    const text = this.behind(requestedAt);
-    if (text === undefined) return undefined;
-    return missed(subject, `which followed something that is not simulated: ${text}`, TOLERATE_THE_LACK);
-  }
-}
+export const lacks: PropertyFamily<ProcessTypes> = {
+  name: 'lacks',
+  properties: [],
+  isAlwaysOn: true,
+  monitor(view, report) {
+    let first: Excuse | undefined;
+    let probe: { readonly event: number; readonly excuse: Excuse } | undefined;
+    const onNote = (node: NodeIndex, note: unknown): void => {
+      const { text, remedy: hint } = (first === undefined && refusalIn(view, node, note)) || {};
+      if (text === undefined) return;
+      const excuse = { ...NOT_SIMULATED, remedy: `${text}. ${hint} ${TOLERATE_THE_LACK}` };
+      if ((note as CommandNote).byPackage === true) return void (probe = { event: view.events, excuse });
+      first = excuse;
+      report.claim?.({ ...met(LACK), text });
+    };
+    return {
+      onNote,
+      excuseFor(_property, { node, notes = [], evidence = [] }) {
+        if (node !== null) for (const note of notes) onNote(node, note);
+        const [sent = Infinity, responded] = evidence.slice(-2);
+        return (
+          first ??
+          (probe !== undefined && responded === view.events && probe.event >= sent ? probe.excuse : null)
+        );
+      },
+    };
+  },
+};
 
 /** What has happened, as a phrase that follows the node's name, and a hint. */
 function describe(note: RefusalNote): readonly [event: string, hint: string] {

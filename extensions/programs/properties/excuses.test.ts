@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import { QUERY_FAILS, databaseInvariants } from '../databases/shared/invariants.ts';
+import { NOT_SIMULATED, lacks } from './caught-refusals.ts';
 import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
 import { ABANDONED_EARLY, CUT_OFF } from './ready-made/answers-monitor.ts';
 import { UNREADABLE, converges } from './ready-made/converges.ts';
@@ -11,7 +12,6 @@ import {
   AFTER_A_FAULT,
   LONG_AFTER_FAULTS,
   NEVER_READY,
-  NOT_SIMULATED,
   NOT_READY,
   noServerErrors,
 } from './ready-made/no-server-errors.ts';
@@ -114,20 +114,25 @@ testExcuse(NEVER_READY, {
 
 const NO_GIT = { kind: 'command-missing', command: 'git' };
 
+/** Returns what becomes of a violation that is reported now. */
+function reportedIn(world: MockWorld, evidence: readonly number[] = []) {
+  const excuse = world.monitors[0].excuseFor?.({}, { evidence });
+  return { causes: excuse ? [excuse.cause] : [], violation: excuse ? null : {} };
+}
+
 testExcuse(NOT_SIMULATED, {
-  alone: () => withResponses().note(DB, NO_GIT).at(60).exchange(ANN, { url: '/' }, { status: 500 }).end(),
-  withBug: () => withResponses(500).note(DB, NO_GIT).end(),
+  alone: () => reportedIn(new MockWorld(lacks).note(DB, NO_GIT).at(60)),
+  // The bug shows before the command is missing.
+  withBug: () => reportedIn(new MockWorld(lacks)),
 });
 
-it("a package's probe that has failed before a request does not hide its server error", () => {
-  const world = withResponses().note(DB, { ...NO_GIT, isProbe: true, byPackage: true });
-  expect(world.at(60).exchange(ANN, { url: '/' }, { status: 500 }).end().violation).not.toBeNull();
-});
-
-it('a missing command leaves the 503 of a server that is starting exempt', () => {
-  const world = withResponses().note(DB, NO_GIT);
-  for (const status of [503, 200]) world.exchange(ANN, { url: '/' }, { status });
-  expect(world.end().causes).toEqual([NOT_READY.cause]);
+it.each([
+  ['during which it fails', [1, 3], true],
+  ['that follows it', [3, 3], false],
+  ['that has ended before the violation', [1, 2], false],
+])("a package's probe and a request %s", (_name, evidence, isExcused) => {
+  const world = new MockWorld(lacks).note(DB, null, { ...NO_GIT, isProbe: true, byPackage: true }, null);
+  expect(reportedIn(world, evidence).violation === null).toBe(isExcused);
 });
 
 /** The final reads of ann and bob get these results, while db fails to read that key. */

@@ -70,6 +70,11 @@ export function registerStarted(program: RunningProgram): void {
   started.push(program);
 }
 
+/** The program that the current step has started on a node. The world gets its state only if that step ends. */
+export function startingOn(node: number): RunningProgram | undefined {
+  return started.find(({ kernel }) => kernel.self === node);
+}
+
 /** Returns and clears the programs started since the last call. */
 export function takeStarted(): readonly RunningProgram[] {
   const taken = started;

@@ -88,7 +88,7 @@ describe.each([
   it('is undecided', async () => {
     const { violation, undecided } = await runWith({});
     expect(violation).toBeNull();
-    expect(undecided).toContainEqual(expect.stringContaining(`not simulated: app ${NO_GIT}`));
+    expect(undecided).toContainEqual(expect.stringContaining('something that is not simulated'));
   });
 
   it('is a failure once the program tolerates that', async () => {

@@ -6,7 +6,7 @@ import { runToEnd } from './settle.ts';
 import { withStoppableSteps } from '../../../platform/watchdog/stoppable-steps.ts';
 import { WHOLE_DEFINITION } from '../../../sim/checks/property/obligations.ts';
 import { allObservers } from '../../../sim/runs/results/observers.ts';
-import { controlInput, withTestedSuspicions } from '../../../platform/programs/control-run.ts';
+import { withTestedSuspicions } from '../../../platform/programs/control-run.ts';
 import { ASSERTIONS_HOLD } from '../properties/assertions.ts';
 import { programObserver } from '../properties/program-observer.ts';
 import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
@@ -25,8 +25,8 @@ export function runSystem(system: DefinedSystem, seed: number | string): Promise
   return withNeutralLocale(async () => {
     await loadPrograms(system);
     const input = system.generate(seed);
-    const run = await withTestedSuspicions(await observedRun(system, input), (kind) =>
-      observedRun(system, controlInput(system, input, kind)),
+    const run = await withTestedSuspicions(await observedRun(system, input), (control) =>
+      observedRun(system, control(input, system)),
     );
     // Without a verdict of its own, this would look like any other pass.
     if (run.result.neverStarted !== undefined)

@@ -67,6 +67,21 @@ it.each([
   },
 );
 
+it('refuses a worker thread that computes until it is terminated', { timeout: 130_000 }, () => {
+  const cwd = projectWith(`const { Worker } = await import('node:worker_threads');
+    const worker = new Worker('for (;;);', { eval: true }); setTimeout(() => worker.terminate(), 500)`);
+  const command = [resolve('cli/launch.mjs'), 'sim', '--system', './system.mjs', '--seed', '1'];
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '1' };
+  const { status, stderr } = spawnSync(process.execPath, command, {
+    cwd,
+    env,
+    encoding: 'utf8',
+    timeout: 120_000,
+  });
+  expect(status, stderr).toBe(3);
+  expect(stderr).toContain('has a worker thread that computes');
+});
+
 it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {
   expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
 });

@@ -2,8 +2,9 @@ import { Session } from 'node:inspector';
 import { isLeavingStep, watching } from '../../../platform/watchdog/heartbeat.ts';
 import type { Alarm } from '../../../platform/watchdog/watchdog-thread.ts';
 import { ENDLESS_LOOP, STEP_LIMIT_HINT, isHeapExhausted } from '../../../platform/watchdog/watchdog.ts';
-import { OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
+import { ImpureProcessError, OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
 import type { Clue } from '../../../sim/index.ts';
+import { ownThread } from '../node/children/worker-threads.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
 import type { RunningProgram } from './running-program.ts';
 import { forgetTimedScripts, isScriptTimingOut } from './script-timeouts.ts';
@@ -32,11 +33,23 @@ export function stopProgram(exceeded: Alarm): boolean {
   const isGo = program.goroutines !== null;
   const lines = isGo ? goFrames(program, frames) : formatFrames(program, own);
   const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
-  program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : endlessLoop(clues, isGo));
+  const loop = ownThread.get(program) === null ? endlessLoop(clues, isGo) : busyThread(program, lines);
+  program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : loop);
   const isCritical = isLeavingStep() || watching[0] === 0 || CRITICAL.test(frames[0]?.getFileName() ?? '');
   if (isCritical || isScriptTimingOut()) return false;
   discardStack();
   return true;
+}
+
+/** In Node, the other threads run meanwhile, and may end this one. */
+function busyThread({ name }: RunningProgram, [where = '']: readonly string[]): ImpureProcessError {
+  const what = `${name} has a worker thread that computes without a pause ${where}`.trim();
+  const hint = 'No other thread can run meanwhile, or terminate it.';
+  return new ImpureProcessError(
+    'call',
+    `${what}, which is not simulated. ${hint} ${STEP_LIMIT_HINT}`,
+    new Error(what),
+  );
 }
 
 function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {

@@ -2,6 +2,7 @@ import { parseRealFrame } from '../runtime/real-frame.ts';
 import { joinPath, relativePath } from '../../../reports/paths.ts';
 import { duration } from '../../../sim/format/text/number-format.ts';
 import type { RunResult, ReportFormatters } from '../../../sim/index.ts';
+import { NO_CRASH } from '../../../sim/checks/property/built-in.ts';
 import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';
 import { printable } from '../../../reports/terminal/printable.ts';
@@ -50,7 +51,12 @@ export function buildFailureError(
       details,
     );
   }
-  if (failure === 'unfinished') return errorAtCallSite(calledAt, UNFINISHED, details);
+  if (failure === 'unfinished') {
+    const { undecided, remedy } = result.properties.find(({ id }) => id === NO_CRASH.id) ?? {};
+    const message =
+      undecided === undefined ? UNFINISHED : `the script has ended ${undecided}\nHint: ${remedy}`;
+    return errorAtCallSite(calledAt, message, details);
+  }
   return failure.error instanceof Error
     ? appendToMessage(failure.error, details)
     : errorAtCallSite(calledAt, String(failure.error), details);

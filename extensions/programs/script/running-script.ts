@@ -90,7 +90,7 @@ export class RunningScript implements ScriptWorld {
     this.checkStep('world.sleep');
     if (typeof time === 'number' && time >= IMPLAUSIBLE_SLEEP && time % MILLISECOND === 0) {
       const remedy = `A number counts milliseconds. Did you mean '${formatDuration(time)}'?`;
-      this.run.warnings.push(
+      this.run.claims.push(
         warning(`world.sleep(${time})`, `sleeps for ${formatDuration(time * MILLISECOND)}`, remedy),
       );
     }

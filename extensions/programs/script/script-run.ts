@@ -13,9 +13,9 @@ import type {
   RunObserver,
   WorldView,
 } from '../../../sim/index.ts';
-import { gap } from '../../../sim/checks/property/claim.ts';
+import { failure, gap } from '../../../sim/checks/property/claim.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
-import { FaultyCode } from '../properties/audit/faulty-code.ts';
+import { FIX_OR_TOLERATE, FaultyCode } from '../properties/faulty-code.ts';
 import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../platform/programs/program-error.ts';
@@ -58,8 +58,8 @@ export class ScriptRun implements UnsettledRun {
   readonly audit: RunObserver<ProcessTypes> | undefined;
   /** The ids of the properties that the script must exercise. */
   readonly required: readonly string[];
-  /** What the script has done that it has probably not meant. */
-  readonly warnings: Claim[];
+  /** What counts against the script, although it has asserted nothing about that. */
+  readonly claims: Claim[];
   readonly logs = new LogCollector();
   /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
@@ -89,7 +89,7 @@ export class ScriptRun implements UnsettledRun {
     const others = properties.filter((each) => !late.includes(each));
     const remedy =
       'Assert the recovery in the script, as with world.until, or check the property in a system.';
-    this.warnings = late.map(({ name }) =>
+    this.claims = late.map(({ name }) =>
       gap(`the final checks of ${name}`, 'because a script has no quiet period', remedy),
     );
     this.required = others.flatMap((family) => family.properties.map(({ id }) => id));
@@ -112,11 +112,6 @@ export class ScriptRun implements UnsettledRun {
       ...(this.audit?.watches ?? []),
     ];
     this.world = createWorld({ ...this.system.build(input, true), trace, watch });
-  }
-
-  /** What counts against the script, although it has asserted nothing about that. */
-  get claims(): readonly Claim[] {
-    return [...this.warnings, ...(this.faultyCode?.claims ?? [])];
   }
 
   get unsettled(): boolean {
@@ -156,8 +151,8 @@ export class ScriptRun implements UnsettledRun {
     for (const { name, done } of waiting) {
       const process = this.programs.get(name);
       if (process === undefined) continue;
-      const failure = await process.load().then(() => null, toLoadError);
-      if (failure === null)
+      const error = await process.load().then(() => null, toLoadError);
+      if (error === null)
         this.world.additions.node({
           name,
           group: 'member',
@@ -165,7 +160,7 @@ export class ScriptRun implements UnsettledRun {
           disk: { kind: 'blank' },
           autostart: true,
         });
-      this.resume(() => done(failure));
+      this.resume(() => done(error));
     }
     return waiting.length > 0;
   }
@@ -190,7 +185,13 @@ export class ScriptRun implements UnsettledRun {
    */
   watchRequest(request: { readonly url: string; readonly method?: string }): (status: number) => void {
     const sent = { request, requestedAt: this.world.view.now };
-    return (status) => this.faultyCode?.check(sent, status);
+    return (status) => {
+      const error = this.faultyCode?.behind(sent, status);
+      if (error !== undefined)
+        this.claims.push(
+          failure(`the server errors from ${error}`, 'because faulty code has logged this', FIX_OR_TOLERATE),
+        );
+    };
   }
 
   /** Returns whether a node's program has finished evaluating its module, or has exited. */

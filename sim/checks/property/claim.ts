@@ -39,7 +39,7 @@ export interface Claim extends Omit<Finding, 'subjects'> {
   /** In a campaign: the number of runs that have it, and the seed that shows it. */
   readonly runs?: number;
   readonly firstSeed?: number | string;
-  /** In a campaign: the seeds of those runs, if it is a failure or a suspicion. One run can have several of these. */
+  /** In a campaign: the seeds of those runs, if it is a failure or has a `property`. One run can have several of these. */
   readonly seeds?: readonly (number | string)[];
   /** The id of a property that it leaves undecided, or violates if it is a failure. */
   readonly property?: string;
@@ -47,24 +47,29 @@ export interface Claim extends Omit<Finding, 'subjects'> {
   readonly suspicion?: Suspicion;
 }
 
-/** Something that looks like a failure, but that a correct system can do too. The `kind` names the run that tells. */
+/** Something that looks like a failure, but that a correct system can do too. The `kind` names the runs that decide it. */
 export type Suspicion =
-  /** It is confirmed if that run has never {@link seen} the claim's subject, and `contrary` at `since` or later. */
-  | {
-      readonly kind: 'without-faults';
-      readonly contrary: string;
-      readonly since: Micros;
-      readonly cause?: string;
-    }
+  | { readonly kind: 'without-faults'; readonly series: readonly RefusalSeries[]; readonly cause?: string }
   /** It is confirmed if the run violates the claim's property with this cause when it may wait for a recovery. A suspicion of that run with this `cause` replaces it. */
   | { readonly kind: 'prolonged'; readonly cause: string };
+
+/** Equal refusals of one group of requests, from the request at `since` to the end of a run. */
+export interface RefusalSeries {
+  readonly group: string;
+  readonly refusal: string;
+  readonly since: Micros;
+  /** The number of different seconds in which they were requested. Absent if the run has waited for a recovery. */
+  readonly seconds?: number;
+  /** Set if they are no failure in case they end with more time. */
+  readonly mayEnd?: boolean;
+}
 
 /** The kind of the claims of this file. Their key is their subject, which must be the same in every run. */
 export const UNMET = 'unmet-obligation';
 
 /** The starts of the ids of a gap, and of something that a run was seen to do wrong. */
 export const UNCHECKED = 'unchecked ';
-const OBSERVED = 'observed ';
+export const OBSERVED = 'observed ';
 
 /** Matches the line and column after the name of a source file, which change with each edit. */
 const POSITION = /(?<=\.(?:[cm]?[jt]sx?|go)):\d+(?::\d+)?/g;
@@ -124,7 +129,7 @@ export const failure: Reason = (subject, reason, remedy) => ({
   severity: 'failure',
 });
 
-/** Makes a failure a gap until a control run confirms it. It keeps its id. A gap stays one, unless that run refutes it. */
+/** Makes a failure a gap until a control run confirms it. It keeps its id. */
 export function suspected(claim: Claim, property: string, suspicion: Suspicion): Claim {
   return { ...claim, severity: 'gap', scope: 'seeds', property, suspicion };
 }
@@ -134,13 +139,12 @@ export function met(subject: string): Claim {
   return { ...sentence(subject, ''), isMet: true };
 }
 
-/** The kind of what {@link seen} records. */
-export const SEEN = 'seen';
+/** The key of the claim, always met, whose text says what a program of the run has lacked in the simulation. */
+export const LACK = 'lack';
 
-/** Records when a run has last seen something that can confirm or refute the suspicion of another. */
-export function seen(subject: string, atMicros: Micros): Claim {
-  return { kind: SEEN, key: subject, text: '', isMet: true, atMicros };
-}
+/** The hint for a failure that follows such a lack. */
+export const TOLERATE_THE_LACK =
+  "If the program behaves in the same way without that, name it in the program's option tolerate.";
 
 /** A run that has only a warning has come closer to meeting a claim than one with a gap. */
 const PRECEDENCE = ['gap', 'untested', undefined, 'failure'];

@@ -273,6 +273,8 @@ export interface ViolationDetail {
    * keeps the cause. Both ignore numbers, and which node of a kind it names.
    */
   readonly cause?: string;
+  /** For a crash: the notes of its step, which no monitor has got. Set by Lockstep. */
+  readonly notes?: readonly unknown[];
   /** Set if an entry of `accept` that names no cause matches too, as it did before the property named causes. */
   readonly isCauseOptional?: true;
   /** The text that replaces the message in the signature, so that entries of `accept` outlast a rewording. Default: the message. */

@@ -32,6 +32,8 @@ export interface SystemInput {
   readonly objectives?: Objectives;
   /** For a system with `consensus`: the steps of its acceptance phase. Default: none. */
   readonly acceptanceSteps?: readonly string[];
+  /** Set if the mocks inject no faults of their own. */
+  readonly sparesMocks?: true;
   /** The features that the seed has drawn, for summaries. They do not affect the run. */
   readonly features?: Features;
 }

@@ -1,5 +1,5 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
-import type { FaultPlan, MicrosRange } from '../../primitives/plan/fault-plan.ts';
+import type { FaultPlan, MicrosRange, TimedRequest } from '../../primitives/plan/fault-plan.ts';
 import type { OmittedFaults } from '../../primitives/plan/omitted-faults.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
@@ -109,6 +109,20 @@ export interface RunFindings {
   readonly attempts?: readonly Attempts[];
   /** The faults that may have hidden a bug, by repairing it or by excusing its errors. Set only if the run has passed. */
   readonly suspectedFaults?: OmittedFaults;
+  /** The requests that programs have got, oldest first. Control runs compare them, and no report has them. */
+  readonly exchanges?: readonly Exchange[];
+}
+
+/** A request to a program, and what has become of it. */
+export interface Exchange extends TimedRequest {
+  /** The groups of requests with which it is compared: its kind, and its URL. */
+  readonly groups: readonly string[];
+  /** What it has got in place of a success, such as `the status 401`. Null if it was granted. */
+  refusal: string | null;
+  /** The time by which all faults that had begun before its response were over. -Infinity before the first fault. */
+  faultsEndAt: Micros;
+  /** The request that takes its place in a run that omits it, if any. */
+  readonly substitute?: unknown;
 }
 
 /** The starts and exits of one program in a run. */

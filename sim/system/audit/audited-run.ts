@@ -5,6 +5,7 @@ import type { Monitor } from '../../checks/property/property.ts';
 import type { WorldView } from '../../checks/property/world-view.ts';
 import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { RunResult } from '../../world/spec/run-spec.ts';
+import type { Exchange } from '../../runs/results/system-run.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import type { NormalDefinition } from '../definition/normal-definition.ts';
 import type { ObservedTimer } from '../../runs/input/pacing-timers.ts';
@@ -29,6 +30,7 @@ export interface AuditedRun {
 
 /** Follows a run for an audit. */
 export interface AuditMonitor extends Monitor<ProcessTypes> {
+  readonly exchanges?: readonly Exchange[];
   /** Called after the run, however it has ended. `findings` are those of its other observers. */
   onResult?(result: RunResult, findings: readonly Finding[]): void;
 }

@@ -74,6 +74,7 @@ export function definitionAudit(run: Omit<AuditedRun, 'view' | 'claim'>): RunObs
       for (const each of parts) each.onResult?.(result, earlier);
       return {
         claims: [...(result.monitorObligations ?? []).filter(({ kind }) => kind === UNMET), ...claims],
+        ...(programs.length > 0 && { exchanges: parts.flatMap(({ exchanges = [] }) => exchanges) }),
       };
     },
   };

@@ -69,7 +69,7 @@ export interface ServiceFaultGenerator {
   withTrials?(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Returns the state of this name for which a plan can wait, if programs have it. */
   stateOf?(name: string): StateDefinition<ProcessTypes> | undefined;
-  /** The monitors that record what programs have done. Default: none. */
+  /** The monitors that record what programs have done and lacked. Default: none. */
   readonly workFamilies?: readonly PropertyFamily<ProcessTypes>[];
   /** Returns the monitors that follow silent connections. `isNamed` is true if the system asks for that fault. */
   blackholeFamilies(isNamed: boolean): readonly PropertyFamily<ProcessTypes>[];

@@ -88,14 +88,16 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   /**
    * Discards the effects of a step that has thrown, which ends the run. The trace still gets what the step has logged,
-   * has done on its machine, and has tried to send, and where it has paused.
+   * has done on its machine, and has tried to send, and where it has paused. Returns its notes.
    */
-  abandonStep(): void {
+  abandonStep(): readonly unknown[] {
+    const notes = [];
     const { list } = this.outbox;
     const { recorder } = this.world;
     for (let i = 0; i < list.length; i += 1) {
       const [op, target = missing('operand'), body] = [list.op[i], list.target[i], list.body[i]];
       if (op === PAUSE) this.recordPause(body as PauseInStep);
+      if (op === NOTE) notes.push(body);
       if (recorder === null) continue;
       if (op === NOTE) recorder.effect({ note: body, discarded: true });
       else if (op === LOCAL_ACTION) recorder.effect(body as TracedAction & Readonly<Record<string, unknown>>);
@@ -103,6 +105,7 @@ export class EffectExecutor<T extends ProcessTypes> {
         recorder.effect({ send: recorder.name(target), message: body, fate: 'sent', discarded: true });
     }
     list.clear();
+    return notes;
   }
 
   /** Completes the save in progress. Returns false if the event is stale. */

@@ -19,7 +19,7 @@ export const PROGRAMS_ARE_ASYNC =
 export interface ProcessObserver {
   nodeStarted(): void;
   /** Called when a process throws an error from a step. */
-  nodeCrashed(node: NodeIndex, error: unknown): void;
+  nodeCrashed(node: NodeIndex, error: unknown, notes: readonly unknown[]): void;
 }
 
 /** The dependencies of an {@link EventDispatcher}. */
@@ -288,8 +288,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     if (error instanceof ImpureProcessError) throw error;
     // The effects of an endless loop can be millions, and their number depends on when it was stopped.
     if (error instanceof RunawayError && machine.program === null) this.outbox.list.clear();
-    this.executor.abandonStep();
-    this.observer.nodeCrashed(machine.index, error);
+    this.observer.nodeCrashed(machine.index, error, this.executor.abandonStep());
   }
 
   private drop(event: WorldEvent<T>, why: 'cut' | 'down'): void {

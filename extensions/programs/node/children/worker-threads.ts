@@ -30,7 +30,7 @@ interface Thread {
 }
 
 /** The current program's worker thread data, or null in a main thread. */
-const ownThread = new ProgramLocal<Thread | null>(() => null);
+export const ownThread = new ProgramLocal<Thread | null>(() => null);
 
 interface WorkerOptions {
   readonly argv?: readonly unknown[];

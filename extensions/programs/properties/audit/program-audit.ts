@@ -9,7 +9,7 @@ import { NO_LEAKS } from '../ready-made/no-leaks.ts';
 import { runningPrograms } from '../running-nodes.ts';
 import { connectionAudit } from './connection-audit.ts';
 import { effectAudit } from './effect-audit.ts';
-import { faultyCodeAudit } from './faulty-code.ts';
+import { refusalAudit } from './lasting-refusals.ts';
 import { nodeAudit } from './node-claims.ts';
 import { recordAudit } from './record-audit.ts';
 import { rejectedStatementAudit } from './rejected-statements.ts';
@@ -45,9 +45,9 @@ export const PROGRAM_AUDITS: readonly Audit[] = [
   nodeAudit,
   recordAudit,
   responseAudit,
+  refusalAudit,
   connectionAudit,
   effectAudit,
-  faultyCodeAudit,
   rejectedStatementAudit,
   growthAudit,
   writeAudit,

@@ -30,10 +30,9 @@ import {
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
-import { declareWaits, isMeantToWait } from '../declared-waits.ts';
+import { declaredWaits, isMeantToWait } from '../declared-waits.ts';
 import { earlyOutage, violationOf } from './request-failures.ts';
 import { ListedRequests } from './listed-requests.ts';
-import { LostWrites } from './lost-writes.ts';
 import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
@@ -126,7 +125,6 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
   private readonly listed: ListedRequests;
-  private readonly lost: LostWrites;
   /** By kind: the last timed-out request that is to be repeated, until its repetitions are used up. */
   private readonly timedOut = new Map<string, TimedOut>();
   /**
@@ -162,10 +160,9 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     this.view = view;
     this.report = report;
     this.servable = new Set(servedKinds);
-    declareWaits(view, mayWait);
+    declaredWaits.set(view, { mayWait, hasDeadline: quiet.isStated });
     this.stranded = new StrandedRequests(view, report, promptKinds);
     this.listed = new ListedRequests(view, report);
-    this.lost = new LostWrites(view, () => this.hasFault);
     this.time = new QuietTimer(view, report, quiet);
     this.wait = new RecoveryWait(view, report, {
       id: ANSWERS_IN_THE_END,
@@ -174,7 +171,6 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     });
     this.parts = [
       this.listed,
-      this.lost,
       trackOperations(view, (operation) => {
         this.stranded.beforeRequest(operation, this.open, this.hasFault);
         return at?.includes(view.name(operation.node)) === false ? null : this.track(operation);
@@ -446,7 +442,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       forbidsJump: hangs(this.view, last),
       setAside: () => this.setAside(last),
       ...(earlier === undefined && {
-        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last, this.lost)),
+        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last)),
       }),
       violation: (waited) =>
         violationOf(

@@ -7,7 +7,7 @@ import type {
   Reporter,
   WorldView,
 } from '../../../../sim/index.ts';
-import { Lacks, TOLERATE_THE_LACK } from '../caught-refusals.ts';
+import { FIX_OR_TOLERATE, FaultyCode } from '../faulty-code.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import {
   causeAt,
@@ -47,16 +47,9 @@ export const NEVER_READY = defineExcuse({
   remedy: 'To decide it, give the run a longer `--duration`.',
 });
 
-/** The program may respond correctly on a machine that has the command, the addon or the API. */
-export const NOT_SIMULATED = defineExcuse({
-  effect: 'undecided',
-  cause: 'for a server error after something that is not simulated',
-  remedy: TOLERATE_THE_LACK,
-});
-
 /**
  * Declares that no request gets a status of 500 or more before the first fault. A server may respond with 503
- * until it is ready. A later error that no fault explains leaves the property undecided.
+ * until it is ready. A later one fails if faulty code has caused it, and leaves the property undecided if no fault explains it.
  *
  * ```ts
  * properties: [noServerErrors()],
@@ -68,7 +61,7 @@ export function noServerErrors(): PropertyWithWorkload {
     properties: [
       {
         id: ID,
-        sentence: 'No request gets a server error while there has been no fault.',
+        sentence: 'No request gets a server error while there has been no fault, or from faulty code.',
         precondition: 'an HTTP response before the first fault',
         requirements: [],
         kind: 'always',
@@ -91,7 +84,7 @@ export function serverErrorMonitor(
   const faults = new FaultAftermath(view);
   let isReady = false;
   let firstRefusal: Operation | undefined;
-  const lacks = new Lacks(view);
+  const faultyCode = new FaultyCode(view);
   /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
   const servedAt = new Map<string, Micros>();
   const unrecovered = new Map<string, Operation[]>();
@@ -99,7 +92,18 @@ export function serverErrorMonitor(
     const route = kindOf(operation.request);
     const earlier = unrecovered.get(route) ?? [];
     report.nothingToCheck?.(ID);
-    if (status < 500) {
+    const error = faultyCode.behind(operation, status);
+    if (error !== undefined)
+      report.violate(ID, {
+        node: operation.node,
+        message: 'A request gets a server error from faulty code.',
+        cause: `It comes from ${error}.`,
+        expected: 'no error of the language, even after a fault',
+        seen: formatOperation(operation),
+        evidence: eventsOf(operation),
+        remedy: FIX_OR_TOLERATE,
+      });
+    else if (status < 500) {
       servedAt.set(route, operation.requestedAt);
       while (earlier.pop() !== undefined) report.excuse?.(ID, AFTER_A_FAULT);
     } else if (faults.explains(operation)) report.excuse?.(ID, AFTER_A_FAULT);
@@ -111,7 +115,7 @@ export function serverErrorMonitor(
     }
   };
   return {
-    parts: [faults, lacks],
+    parts: [faults, faultyCode],
     onEnd() {
       if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
       for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
@@ -128,9 +132,6 @@ export function serverErrorMonitor(
       }
       if (status < 500) return report.exercise(ID);
       onUnexplained(operation);
-      const lack = lacks.behind(operation.requestedAt);
-      if (lack !== undefined)
-        return report.excuse?.(ID, NOT_SIMULATED, `${lack} before ${kindOf(operation.request)} failed`);
       report.exercise(ID);
       report.violate(ID, {
         node: operation.node,

@@ -1,11 +1,8 @@
 import { failure, suspected } from '../../../../sim/checks/property/claim.ts';
 import type { Claim, ProcessTypes, ViolationDetail, WorldView } from '../../../../sim/index.ts';
+import { normalizeMessage } from '../../../../sim/checks/property/signature.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
-import { isFetch } from '../../runtime/requests/requests.ts';
-import { isEngineError } from '../../runtime/tolerated-errors.ts';
-import { ANSWERS_IN_THE_END, responseKind, serviceOf } from '../responses.ts';
-import { hasRefusedLogin, refusedAfterLostWrite } from './lost-writes.ts';
-import type { LostWrites } from './lost-writes.ts';
+import { ANSWERS_IN_THE_END, responseKind } from '../responses.ts';
 import { causeAt, eventsOf, formatOperation, kindOf, timeoutHint } from './operations.ts';
 import type { Operation } from './operations.ts';
 
@@ -29,31 +26,22 @@ export function violationOf(
   };
 }
 
-/**
- * Suspects the outage of a kind that has never succeeded in this run, given its first and its last final request. It may be
- * refused for its arguments, which the same seed without faults shows.
- */
-export function earlyOutage({ requestedAt: since }: Operation, last: Operation, lost: LostWrites): Claim {
-  const kind = kindOf(last.request);
-  const reason = `which lasted from before its first success to the end of the run (${formatOperation(last)})`;
-  const suspicion = {
-    kind: 'without-faults',
-    contrary: serviceOf(kind),
-    since,
-    cause: causeAt(last),
-  } as const;
-  if (isRejection(last) && lost.mayExplain(last)) return refusedAfterLostWrite(kind, suspicion);
-  return suspected(failure(`the outage of ${kind} after a fault`, reason), ANSWERS_IN_THE_END, suspicion);
+/** Names the way in which a request has failed, without what varies between runs. */
+export function failureName({ response }: Operation): string {
+  const [message] = (Object(response) as HttpResponse).error?.split('\n', 1) ?? [];
+  return message === undefined ? responseKind(response) : normalizeMessage(message);
 }
 
-/** Matches the errors without a code with which libraries report a timeout or a broken connection. */
-const UNREACHABLE = /timed? ?out|connection|fetch failed|socket hang up/i;
-
-/** Whether a function, or the login before a request, has refused on purpose. */
-function isRejection(operation: Operation): boolean {
-  const { request, response } = operation;
-  if (isFetch(request)) return hasRefusedLogin(operation);
-  const [message = ''] = ((Object(response) as HttpResponse).error ?? '').split('\n', 1);
-  if (isEngineError(message) || UNREACHABLE.test(message)) return false;
-  return ['false', 'an error', 'ENOENT'].includes(responseKind(response));
+/**
+ * Suspects the outage of a kind that has never succeeded in this run, given its first and its last final request. It may be refused for its
+ * arguments, or for a write that was lost.
+ */
+export function earlyOutage({ requestedAt: since }: Operation, last: Operation): Claim {
+  const group = kindOf(last.request);
+  const reason = `which lasted from before its first success to the end of the run (${formatOperation(last)})`;
+  return suspected(failure(`the outage of ${group} after a fault`, reason), ANSWERS_IN_THE_END, {
+    kind: 'without-faults',
+    series: [{ group, refusal: failureName(last), since }],
+    cause: causeAt(last),
+  });
 }

@@ -7,7 +7,8 @@ import { isBehindSilence } from '../silent-connections.ts';
 import { formatOperation, hasSucceeded } from './operations.ts';
 import type { Operation } from './operations.ts';
 
-const TOO_MANY_REQUESTS = 429;
+/** A limiter throttles only some of the requests that expect this status. */
+export const TOO_MANY_REQUESTS = 429;
 
 /** A limiter that has leaked its slots looks the same as a quota that lasts longer than the run. */
 export const STILL_THROTTLED = defineExcuse({
