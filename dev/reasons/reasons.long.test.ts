@@ -1,9 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { testCases } from '../../gates/testing/small-campaigns.ts';
 import * as databases from './testing/database-errors.ts';
 import { GATES } from './testing/gate-cases.ts';
 import * as options from './testing/idle-options.ts';
 import * as mistakes from './testing/mistakes.ts';
+import { OTHERS } from './testing/other-cases.ts';
 import * as rare from './testing/rare-cases.ts';
 import { hasReason, reasonsInSource } from './testing/reasons.ts';
 import type { ReasonOutcome } from './testing/reasons.ts';
@@ -46,53 +47,45 @@ describe('a campaign is incomplete', () => {
 describe('a campaign passes with a warning', () =>
   testCases({ ...mistakes.WARNINGS, ...rare.WARNINGS }, 'passed', 'warnings', recordAs('warning')));
 
-it.each(Object.entries(GATES))('a gate says "%s" until its entry accepts that', async (says, run) => {
-  const summaryWith = (...ids: string[]): Promise<string> =>
-    Promise.try(
-      run,
-      ids.map((failure) => ({ failure, reason: 'Known.' })),
-    ).then(
-      () => '',
-      (error: Error) => error.message.replace(/\n {15}/g, ' ').replace(/^ {2}accepted[^]*/m, ''),
-    );
-  const idsIn = (summary: string): string[] =>
-    Array.from(summary.matchAll(/failure: (".*"), reason/g), ([, id]) => JSON.parse(id) as string);
-  const summary = await summaryWith();
-  const sentences = summary.split('\n').filter((line) => /^(?!.*accept: ).*, because /.test(line));
-  const sentence = sentences.find((line) => line.includes(says));
-  expect(sentence, summary).toBeDefined();
-  const id = idsIn(summary).at(sentences.indexOf(sentence ?? '') - sentences.length) ?? '';
+it.each(Object.entries(GATES))(
+  'a gate or an upgrade says "%s" until its entry accepts that',
+  async (says, run) => {
+    const summaryWith = (...ids: string[]): Promise<string> =>
+      Promise.try(
+        run,
+        ids.map((failure) => ({ failure, reason: 'Known.' })),
+      ).then(
+        () => '',
+        (error: Error) => error.message.replace(/\n {15}/g, ' ').replace(/^ {2}accepted[^]*/m, ''),
+      );
+    const idsIn = (summary: string): string[] =>
+      Array.from(summary.matchAll(/failure: (".*"), reason/g), ([, id]) => JSON.parse(id) as string);
+    const summary = await summaryWith();
+    const sentences = summary.split('\n').filter((line) => /^(?!.*accept: ).*, because /.test(line));
+    const sentence = sentences.find((line) => line.includes(says));
+    expect(sentence, summary).toBeDefined();
+    const id = idsIn(summary).at(sentences.indexOf(sentence ?? '') - sentences.length) ?? '';
 
-  expect(idsIn(await summaryWith(id))).toEqual(idsIn(summary).filter((other) => other !== id));
-  seen.push({ outcome: 'incomplete', sentence: sentence ?? '', id });
+    expect(idsIn(await summaryWith(id))).toEqual(idsIn(summary).filter((other) => other !== id));
+    seen.push({ outcome: 'incomplete', sentence: sentence ?? '', id });
+  },
+);
+
+describe.each(Object.entries(OTHERS))('a result without an entry is %s', (outcome, cases) => {
+  for (const [says, run] of Object.entries(cases))
+    it(`and says "${says}"`, { timeout: says.includes('time limit') ? 5000 : 120_000 }, async () => {
+      const texts: unknown[] = [];
+      for (const method of ['log', 'warn'] as const) {
+        const spy = vi.spyOn(console, method).mockImplementation((text) => void texts.push(text));
+        onTestFinished(() => spy.mockRestore());
+      }
+      texts.push(await Promise.try(run).catch((error: Error) => error.message));
+      const output = texts.join('\n').replace(/\n {15}/g, ' ');
+      const sentence = output.split('\n').find((line) => line.includes(says));
+      expect(sentence, output).toBeDefined();
+      recordAs(outcome as ReasonOutcome)(sentence ?? '');
+    });
 });
-
-/** The reasons for which this file has no program, because they need more than a system and a scenario. */
-const WITHOUT_PROGRAM = [
-  // The built-in cluster and its configuration.
-  'your configuration, because …',
-  '…, because it does not apply with …',
-  'the fault at … (…), because the run does not have its node',
-  'the step … of the acceptance phase, because the state of the cluster or its settings did not allow it',
-  // A stored failure.
-  'the fix, because …',
-  'the fix, because its check fails in the first shard',
-  'the fix, because other timings can hide a bug',
-  'the stated order, because these steps could not happen: …',
-  // An earlier release.
-  'the upgrade of …, because the earlier release lacks its program',
-  'the migration … has no file that the earlier release lacks',
-  // Other forms of test.
-  'the … of fc.configureGlobal, because a gate ignores it',
-  "the assertion '…', because its condition is a …",
-  "the drawn key '…' is never read by spec",
-  'the final checks of …, because a script has no quiet period',
-  "the gate, because the test's time limit left time for …",
-  'the properties, because none of them was ever exercised',
-  'world.sleep(…) sleeps for …',
-  // A faulty Raft.
-  'a connected majority loses one leader after another: … were elected without a new fault or operation, after …',
-];
 
 const reasons = reasonsInSource();
 const examplesOf = (reason: (typeof reasons)[number]) =>
@@ -100,7 +93,7 @@ const examplesOf = (reason: (typeof reasons)[number]) =>
 
 it('each reason has a program that gets it', () => {
   const unseen = reasons.filter((reason) => examplesOf(reason).length === 0).map(({ text }) => text);
-  expect(unseen.sort()).toEqual(WITHOUT_PROGRAM.toSorted());
+  expect(unseen).toEqual([]);
 });
 
 it('no entry accepts two reasons', () => {
