@@ -13,6 +13,9 @@ const LAST_LINES = 12;
 /** RFC 6761 reserves this domain. The name tells the reader of a script's error why it has failed. */
 const NO_HOST = 'no-server-for-an-old-release.invalid';
 
+/** libpq prefers these variables to `PGHOST`. */
+const LIBPQ_ADDRESS = /^PG(?:HOSTADDR|SERVICE)$/;
+
 /**
  * Installs the dependencies of a folder if it has a lock file, and runs its script `build`, or else those of its workspaces.
  * `release`: its name in messages.
@@ -56,9 +59,11 @@ export async function installAndBuild(
  */
 function withoutServers(env: Host['environment']): Host['environment'] {
   const entries = Object.entries(env).map(([name, value = '']) => {
-    const part = serverVariable(name, value, 'postgres')?.part;
-    const isAddress = value !== '' && (part === 'url' || part === 'address' || part === 'host');
-    return [name, isAddress ? value.replace(/(?<=:\/\/).*|^(?!.*:\/\/).*/s, NO_HOST) : env[name]] as const;
+    // Its name also counts without its value, which may have a scheme or a syntax that is not known.
+    const parts = [value, ''].map((text) => serverVariable(name, text, 'postgres')?.part);
+    const isAddress = LIBPQ_ADDRESS.test(name) || parts.includes('url') || parts.includes('host');
+    if (value === '' || !isAddress) return [name, env[name]] as const;
+    return [name, `${/^[\w+:]+:\/\//.exec(value)?.[0] ?? ''}${NO_HOST}`] as const;
   });
   return Object.fromEntries(entries);
 }
