@@ -102,9 +102,7 @@ function leaderless(view: WorldView<Member>, longEnough: Micros): RunFinder {
     found() {
       if (longest < longEnough) return [];
       const text = `no leader for ${(longest / SECOND).toFixed(1)} s`;
-      return [
-        { kind: 'leaderless', subjects: [], text, remedy: 'Make the nodes less patient.', times: longest },
-      ];
+      return [{ kind: 'leaderless', text, remedy: 'Make the nodes less patient.', times: longest }];
     },
   };
 }

@@ -28,7 +28,6 @@ export function broadEntries({ accepted = [] }: Pick<RunResult, 'accepted'>): re
     narrower.map((signature) => ({
       kind: 'broad-accept',
       key: signature,
-      subjects: [],
       text: `"${signature.startsWith(failure) ? signature.slice(failure.length).trim() : signature}" is only one of the causes that an entry of accept hides`,
       remedy: `To accept only this cause, replace that entry with:\n${entryLiteral(signature)}`,
     })),

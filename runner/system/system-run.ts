@@ -202,7 +202,7 @@ export function observerOf(
       ...(probes && { reached: probes.reached() }),
       claims: system.obligations?.(input, result).map(claimOfObligation) ?? [],
       findings: [
-        ...(text === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text }]),
+        ...(text === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, text }]),
         ...broadEntries(result),
       ],
     }),

@@ -61,7 +61,7 @@ export function withEarlierCodeAlone(
     const system = upgradedClusterOf(generated, release, true);
     if (run({ ...prepare(generated, [property]), system }).violation?.property !== property) return [];
     const text = `This run also violates ${property} with the code of ${upgradeFrom.slice(0, 7)} alone, without any upgrade.`;
-    return [{ kind: 'earlier-code-alone', subjects: [], text }];
+    return [{ kind: 'earlier-code-alone', text }];
   };
   return {
     watches: observer.watches,

@@ -29,7 +29,7 @@ export function backlogs(): RunObserver<ProcessTypes> {
     },
     found() {
       const text = `${nodes.join(', ')} still had a backlog of requests when the run ended`;
-      return nodes.length === 0 ? [] : [{ kind: 'backlog', subjects: nodes, text }];
+      return nodes.length === 0 ? [] : [{ kind: 'backlog', text }];
     },
   }));
 }

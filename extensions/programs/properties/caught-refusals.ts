@@ -1,4 +1,3 @@
-import { findingsObserver } from '../../../sim/runs/results/observers.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 import type {
   Claim,
@@ -7,7 +6,6 @@ import type {
   NodeIndex,
   ProcessTypes,
   PropertyFamily,
-  RunObserver,
   WorldView,
 } from '../../../sim/index.ts';
 import type { UnsimulatedNote } from '../go/linux/linux-process.ts';
@@ -33,27 +31,13 @@ const UNSIMULATED_HINT =
   'The call has failed, although it works on Linux, so the program may have run without a feature. docs/your-code/go.md lists what is simulated.';
 
 /**
- * Reports the native addons, commands, Node APIs and system calls that programs tried to use but could not. A program may catch that
- * error, and fail later for no visible reason.
+ * Returns the gap for what a note says that a program has lacked. It has then run other code than on a real machine. The callers
+ * of some commands expect that those may be missing.
  */
-export function caughtRefusals(): RunObserver<ProcessTypes> {
-  const findings = new Map<string, Finding>();
-  return findingsObserver((view) => ({
-    onNote(node, observed) {
-      for (const each of refusalToReport(view, node, observed)) findings.set(each.text, each);
-    },
-    found: () => [...findings.values()],
-  }));
-}
-
-/** Like {@link refusalIn}, but without the commands whose callers expect that they may be missing. */
-export function refusalToReport(
-  view: WorldView<ProcessTypes>,
-  node: NodeIndex,
-  observed: unknown,
-): Finding[] {
-  const finding = refusalIn(view, node, observed);
-  return finding === null || (observed as CommandNote).isProbe === true ? [] : [finding];
+export function gapOfLack(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unknown): Claim | null {
+  const { text } = refusalIn(view, node, observed) ?? {};
+  if (text === undefined || (observed as CommandNote).isProbe === true) return null;
+  return gap(`what ${view.name(node)} does on a real machine`, `because ${text}`, TOLERATE_THE_LACK);
 }
 
 /** Returns what a note says that a program has lacked, unless the program tolerates that. */
@@ -65,16 +49,7 @@ function refusalIn(view: WorldView<ProcessTypes>, node: NodeIndex, observed: unk
   const text = `${name} ${event}`;
   const program = programOf(view.state(node)) ?? startingOn(node);
   if (isTolerated(text, program?.invocation.tolerate ?? [])) return null;
-  return { kind: note.kind, subjects: [name], text, remedy: hint };
-}
-
-/** A program that has continued without something which it may have on a real machine has run other code. */
-export function refusalGaps(findings: readonly Finding[]): readonly Claim[] {
-  return findings
-    .filter(({ kind }) => KINDS.has(kind))
-    .map(({ subjects: [node], text }) =>
-      gap(`what ${node} does on a real machine`, `because ${text}`, TOLERATE_THE_LACK),
-    );
+  return { kind: note.kind, text, remedy: hint };
 }
 
 /** The program may behave correctly on a machine that has the command, the addon or the API. */
@@ -85,7 +60,7 @@ export const NOT_SIMULATED = defineExcuse({
 });
 
 /**
- * Blames no violation on a program once one has lacked something in the simulation, and has the run's claims treated alike.
+ * Reports the native addons, commands, Node APIs and system calls that programs have lacked, and blames no later failure on them.
  * State can carry the effect to any later time, and messages or a shared disk to any node. A package has a fallback for its
  * probes, so those explain only the response of a request during which they fail. They would otherwise hide every failure of a
  * service whose package looks for `ldd`.
@@ -97,9 +72,15 @@ export const lacks: PropertyFamily<ProcessTypes> = {
   monitor(view, report) {
     let first: Excuse | undefined;
     let probe: { readonly event: number; readonly excuse: Excuse } | undefined;
+    const reported = new Set<string>();
     const onNote = (node: NodeIndex, note: unknown): void => {
-      const { text, remedy: hint } = (first === undefined && refusalIn(view, node, note)) || {};
-      if (text === undefined) return;
+      const lack = refusalIn(view, node, note);
+      if (lack === null) return;
+      const { text, remedy: hint } = lack;
+      const open = reported.has(text) ? null : gapOfLack(view, node, note);
+      if (open !== null) for (const each of [lack, open]) report.claim?.(each);
+      reported.add(text);
+      if (first !== undefined) return;
       const excuse = { ...NOT_SIMULATED, remedy: `${text}. ${hint} ${TOLERATE_THE_LACK}` };
       if ((note as CommandNote).byPackage === true) return void (probe = { event: view.events, excuse });
       first = excuse;

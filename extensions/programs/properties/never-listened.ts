@@ -39,12 +39,7 @@ export function neverListened(): RunObserver<ProcessTypes> {
       monitor.programs().map(({ node, log }) => {
         const quoted = log.map((line) => `"${line}"`).join(', ');
         const output = log.length === 0 ? ', and printed nothing' : `; its last output: ${quoted}`;
-        const name = view.name(node);
-        return {
-          kind: 'never-listened',
-          subjects: [name],
-          text: `${name} refused every connection${output}`,
-        };
+        return { kind: 'never-listened', text: `${view.name(node)} refused every connection${output}` };
       }),
   }));
 }

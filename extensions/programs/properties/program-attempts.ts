@@ -1,6 +1,6 @@
 import { declaringOptionOf } from '../../../sim/consensus/plans/declared-requests.ts';
 import { AttemptCounter } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, RunObserver } from '../../../sim/index.ts';
+import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { operationIn } from '../node/assert/assertion-notes.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import type { CallRequest, HttpResponse } from '../runtime/requests/request-types.ts';
@@ -8,6 +8,7 @@ import { shorten } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { FaultAftermath } from './ready-made/fault-aftermath.ts';
+import { trackOperations } from './ready-made/operations.ts';
 import { responseKind } from './responses.ts';
 import { ABANDONED } from '../runtime/requests/abandon.ts';
 import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
@@ -23,8 +24,6 @@ export function programAttempts(): RunObserver<ProcessTypes> {
   const requests = new AttemptCounter('requests');
   const operations = new AttemptCounter('operations');
   const connections = new AttemptCounter('connections');
-  /** The pending requests, keyed by node and request id. */
-  const open = new Map<string, { readonly body: unknown; readonly requestedAt: Micros }>();
   /** The credentials with which requests have succeeded, and the credentials that got a 401. */
   const [accepted, refused] = [new Set<string>(), new Set<string>()];
   /** For each called function, the number of rejections that no fault explains, and the first error message. */
@@ -35,14 +34,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
         const faults = new FaultAftermath(view);
         return {
           parts: [faults],
-          onRequest(node, id, body, origin) {
-            if (origin < 0) open.set(`${node} ${id}`, { body, requestedAt: view.now });
-          },
-          onRespond(node, id, response, origin) {
-            if (origin >= 0) return;
-            const key = `${node} ${id}`;
-            const { body: sentRequest, requestedAt = view.now } = open.get(key) ?? {};
-            open.delete(key);
+          ...trackOperations(view, (operation) => () => {
+            const { node, request: sentRequest, response } = operation;
             const expected = isFetch(sentRequest) ? sentRequest.expectedStatus : undefined;
             const target = declaringOptionOf(sentRequest) ?? formatTarget(sentRequest) ?? 'others';
             // An intended rejection says nothing about the other requests to its route.
@@ -69,10 +62,10 @@ export function programAttempts(): RunObserver<ProcessTypes> {
               kind,
               shorten(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))),
             );
-            if (call === undefined || (faults.hasBegun && faults.explains({ node, requestedAt }))) return;
+            if (call === undefined || (faults.hasBegun && faults.explains(operation))) return;
             const before = rejected.get(call) ?? { first, times: 0 };
             rejected.set(call, { ...before, times: before.times + 1 });
-          },
+          }),
           onDeliver(_from, _to, payload) {
             if (isSegment(payload) && payload.kind === 'syn-ack') connections.succeed();
           },
@@ -98,7 +91,6 @@ export function programAttempts(): RunObserver<ProcessTypes> {
         const text = `the call ${call} was rejected${timesText} with: ${first}`;
         return {
           kind: 'call-rejected',
-          subjects: [],
           text,
           remedy: 'If the call is meant to fail, catch the error in its function, and return a result.',
         };

@@ -2,7 +2,6 @@ import { UNMET } from '../../../sim/checks/property/claim.ts';
 import { allObservers } from '../../../sim/runs/results/observers.ts';
 import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { backlogs } from './backlog.ts';
-import { caughtRefusals } from './caught-refusals.ts';
 import { programClues } from './clues.ts';
 import { coincidentErrors } from './coincident-errors.ts';
 import { neverListened } from './never-listened.ts';
@@ -18,8 +17,8 @@ import { unendedOutage } from './recovery/unended-outage.ts';
 /** The warnings of the ready-made properties. Unlike their other claims, these also apply to a run that is not audited. */
 const PROPERTY_WARNINGS: RunObserver<ProcessTypes> = {
   watches: [],
-  findings: ({ monitorObligations: claims = [] }) => ({
-    findings: claims.flatMap((each) => (each.kind === UNMET ? [] : { ...each, subjects: [] })),
+  findings: ({ monitorObligations = [] }) => ({
+    findings: monitorObligations.filter(({ kind }) => kind !== UNMET),
   }),
 };
 
@@ -34,7 +33,6 @@ export function programObserver(): RunObserver<ProcessTypes> {
     PROPERTY_WARNINGS,
     unendedOutage(),
     neverListened(),
-    caughtRefusals(),
     uncheckedInvariants(),
     silentConnections(),
     serverErrors(),

@@ -165,7 +165,6 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
       return {
         kind: PROGRAM_ENDED,
         key,
-        subjects: [node],
         atMicros: exits.at,
         text: `${node} ${formatExits(exits)}: ${formatError(error)}`,
         ...(exits.canBeNamed && { remedy: NAME_THE_ERROR }),

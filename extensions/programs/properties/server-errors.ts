@@ -70,9 +70,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
-      return [
-        { kind: 'server-error', subjects: [], text, atMicros, ...(hint !== undefined && { remedy: hint }) },
-      ];
+      return [{ kind: 'server-error', text, atMicros, ...(hint !== undefined && { remedy: hint }) }];
     },
   }));
 }

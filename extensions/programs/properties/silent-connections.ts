@@ -373,10 +373,9 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   }
 
   private findings(): readonly Finding[] {
-    const finding = ({ client, server, address, since }: SilentConnection, detail: string): Finding => ({
+    const finding = ({ client, address, since }: SilentConnection, detail: string): Finding => ({
       atMicros: since,
       kind: 'silent-connection',
-      subjects: [this.view.name(client), this.view.name(server)],
       text: `${this.view.name(client)} never recovered from a silent connection to ${address}: ${detail}`,
     });
     const unnoticed = this.stillUsed().map((each) => ({

@@ -11,27 +11,25 @@ import type { RunningProgram } from '../runtime/running-program.ts';
  * misspelled table, and the other queries that have never succeeded.
  */
 export function uncheckedInvariants(): RunObserver<ProcessTypes> {
-  const unchecked = new Map<string, UnavailableResult & { readonly node: string }>();
+  const unchecked = new Map<string, UnavailableResult>();
   let anyProgram: RunningProgram | undefined;
   return findingsObserver((view) => ({
     onEnd() {
       for (let node = 0; node < view.nodeCount; node += 1) anyProgram ??= programOf(view.state(node));
     },
-    onNote(node, note) {
+    onNote(_node, note) {
       if (!isInvariantNote(note)) return;
       if (note.unavailable === undefined) unchecked.delete(note.sentence);
-      else unchecked.set(note.sentence, { ...note.unavailable, node: view.name(node) });
+      else unchecked.set(note.sentence, note.unavailable);
     },
     found() {
-      const findings = Array.from(unchecked, ([sentence, { node, message }]): Finding => ({
+      const findings = Array.from(unchecked, ([sentence, { message }]): Finding => ({
         kind: 'unchecked-invariant',
-        subjects: [node],
         text: `the invariant '${sentence}' could not be checked: ${message}`,
       }));
       for (const { purpose, node, problem } of anyProgram === undefined ? [] : failingQueries(anyProgram))
         findings.push({
           kind: 'failed-query',
-          subjects: [node],
           text: `the query for ${purpose} of ${node} never succeeded: ${problem}`,
         });
       return findings;

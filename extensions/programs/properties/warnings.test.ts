@@ -4,7 +4,7 @@ import { recordQuery } from '../databases/shared/query-outcomes.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
-import { caughtRefusals } from './caught-refusals.ts';
+import { lacks } from './caught-refusals.ts';
 import { earlyRestarts } from './early-restarts.ts';
 import { programAttempts } from './program-attempts.ts';
 import { programRecords } from './program-records.ts';
@@ -21,8 +21,8 @@ const [START, INFO, DOWN] = [
 ];
 
 it('names each refusal once', () => {
-  const world = new MockWorld(caughtRefusals()).note(ANN, null, undefined, INFO);
-  expect(world.warnings()).toBeUndefined();
+  const world = new MockWorld(lacks).note(ANN, null, undefined, INFO);
+  expect(world.claims).toEqual([]);
   const call = { kind: 'call-unsimulated', what: 'fork' };
   world.note(
     ANN,
@@ -31,7 +31,7 @@ it('names each refusal once', () => {
     { kind: 'addon-refused', addon: 're2' },
     { kind: 'command-missing', command: 'git' },
   );
-  expect(world.warnings()).toEqual([
+  expect(world.claims.filter(({ id, isMet }) => !id && !isMet).map(({ text }) => text)).toEqual([
     'ann used fork, which is not simulated',
     'ann was refused the native addon re2',
     'ann did not find the command git',

@@ -25,7 +25,7 @@ function unplacedNodes({ profile, voters, spares, clients, through }: GeneratedR
   ]);
   if (subjects.length === 0) return [];
   const text = `network.regions omits ${formatList(subjects)}, and a node without a region bypasses all distances and all partitions of regions`;
-  return [{ kind: UNUSED_CONFIGURATION, subjects, text }];
+  return [{ kind: UNUSED_CONFIGURATION, text }];
 }
 
 function shortTimeouts(context: ClusterContext): readonly Finding[] {
@@ -34,7 +34,6 @@ function shortTimeouts(context: ClusterContext): readonly Finding[] {
   return [
     {
       kind: 'short-timeouts',
-      subjects: [],
       text: `the slowest working link is too slow for ${formatList(short)}`,
       remedy: 'With longer timeouts, the properties that need a stable leader are exercised too.',
     },

@@ -130,6 +130,6 @@ export function unservedRegions(
     const first = partitions.find(({ requests, served }) => requests > 0 && served === 0);
     if (first === undefined) return [];
     const text = `no client in ${region} was served during the partition at ${minuteAndSecond(first.atMs * 1000)}`;
-    return { kind: 'unserved-region', key: region, subjects: [], text, ...hint };
+    return { kind: 'unserved-region', key: region, text, ...hint };
   });
 }

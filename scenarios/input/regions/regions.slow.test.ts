@@ -115,7 +115,7 @@ describe('a run with regions', () => {
 
   it.each(['client2', 'balancer'])('is incomplete if %s has no region', (node) => {
     const findings = findingsOf(BALANCED.replace(`, ${node}`, ''), 'unused-configuration');
-    expect(findings).toMatchObject([{ subjects: [node] }]);
+    expect(findings).toMatchObject([{ text: expect.stringContaining(`omits ${node},`) as string }]);
   });
 
   it('needs no region for a balancer that it lacks', () => {

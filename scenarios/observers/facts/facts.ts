@@ -34,9 +34,4 @@ export class FindingContext {
   names(nodes: readonly NodeIndex[]): string {
     return formatList(nodes.map(this.name));
   }
-
-  /** Creates a finding. `subjects` are the nodes that the text names. */
-  finding(kind: string, subjects: readonly NodeIndex[], text: string, hint?: string): Finding {
-    return { kind, subjects: subjects.map(this.name), text, ...(hint !== undefined && { remedy: hint }) };
-  }
 }

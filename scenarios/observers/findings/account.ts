@@ -89,7 +89,6 @@ function refusalDocument({ request, code, found, remedy: hint, at, times }: Refu
 
 /** Returns the findings for the summary. Actionable ones come first, because a long list is truncated. */
 function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly Finding[] {
-  const finding = { kind: '', subjects: [] };
   return [
     ...findings.filter(({ remedy: hint }) => hint !== undefined),
     ...groupBy(nonMembers, ({ found, remedy: hint }) => `${found}/${hint}`).map((group) => {
@@ -97,7 +96,7 @@ function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly
       const names = group.slice(0, NODES_NAMED).map(({ node }) => node);
       const nodes = andMore(names.join(', '), group.length - names.length);
       const what = group.length === 1 ? 'runs, but is not a member' : 'run, but are not members';
-      return { ...finding, text: `${nodes} ${what}: ${found}`, remedy: hint };
+      return { kind: '', text: `${nodes} ${what}: ${found}`, remedy: hint };
     }),
     ...groupBy(refused, refusalKey)
       .sort((a, b) => timesOf(b) - timesOf(a))
@@ -105,7 +104,7 @@ function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly
         const [{ verb, code, found, remedy: hint, at }] = group;
         const isSame = group.every((each) => each.found === found && each.remedy === hint);
         const text = `${count(timesOf(group))} × ${verb} ${outcomeOf(code)}: ${code}`;
-        return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy: hint, atMicros: at };
+        return { kind: '', text, reason: isSame ? found : `first: ${found}`, remedy: hint, atMicros: at };
       }),
     ...findings.filter((each) => each.remedy === undefined && !isDifference(each)),
   ];

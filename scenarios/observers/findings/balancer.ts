@@ -81,14 +81,15 @@ function routesToLeader({ fixed, backends }: BalancerState, { view }: FindingCon
  * the server with the highest total, the longest first.
  */
 function connectedToDown(stays: readonly StaleConnection[], facts: FindingContext): Finding {
-  const nodes = stays.slice(0, 1).flatMap(({ client, server }) => [client, server]);
-  const [client = '', server = ''] = nodes.map(facts.name);
+  const [client = '', server = ''] = stays
+    .slice(0, 1)
+    .flatMap((each) => [each.client, each.server].map(facts.name));
   const [more, upTo] =
     stays.length === 1 ? ['', ''] : [` and ${formatCount(stays.length - 1, 'other')}`, 'up to '];
   const length = durationOfMicros(stays[0]?.length ?? 0);
   const text = `${client}${more} stayed connected to ${server} for ${upTo}${length} after it was marked down, for lack of \`${SHUTDOWN_SESSIONS}\``;
   const hint = `Add \`default-server ${SHUTDOWN_SESSIONS}\` to HAProxy's backend, above its servers; in a scenario, \`shutdownSessions: true\`.`;
-  return facts.finding('connected-to-down', nodes, text, hint);
+  return { kind: 'connected-to-down', text, remedy: hint };
 }
 
 function healthChecks({ context: { balancer, profile }, generated }: FindingContext): readonly Finding[] {
@@ -106,13 +107,13 @@ function healthChecks({ context: { balancer, profile }, generated }: FindingCont
     const subject = purpose === 'check' ? 'health checks' : 'connections to servers';
     const text = `${subject} time out after ${durationOfMicros(limit)}, and ${trips} up to ${durationOfMicros(roundTrips * roundTrip)}`;
     const hint = `Raise the \`${setting}\` of the balancer.`;
-    found.push({ kind: 'short-checks', subjects: [], text, remedy: hint });
+    found.push({ kind: 'short-checks', text, remedy: hint });
   }
   if (generated.through === 'balancer' && balancer.check === 'tcp') {
     const text =
       'the balancer sends clients to followers, too: its plain `check` does not look for the leader';
     const hint = `Add \`option httpchk GET ${CHECK_TARGET}\` and \`http-check expect status 200\` to HAProxy's backend; in a scenario, \`check: http\`.`;
-    found.push({ kind: 'plain-checks', subjects: [], text, remedy: hint });
+    found.push({ kind: 'plain-checks', text, remedy: hint });
   }
   return found;
 }
@@ -194,8 +195,7 @@ class RotationLags {
         ? `${name}, down from ${from}, was in rotation until ${until} (\`fall\`: ${balancer.fall})`
         : `${name}, leader from ${from}, was out of it until ${until} (\`rise\`: ${balancer.rise})`;
     });
-    const servers = new Set(periods.map(({ server }) => server));
-    return [facts.finding('rotation-lag', [...servers], texts.join('; '))];
+    return [{ kind: 'rotation-lag', text: texts.join('; ') }];
   }
 
   private lagOf(server: NodeIndex, isInRotation: boolean): Lag | null {

@@ -24,7 +24,6 @@ it("reports each member's largest drift beyond the bound", () => {
     ]).findings(),
   ).toMatchObject([
     {
-      subjects: ['ctrl1', 'ctrl2'],
       text: 'the clock of ctrl1 ran 700 ppm too fast and the clock of ctrl2 ran 900 ppm too slow (`clockDriftBound`: 500 ppm): a lease does not hold then, and two leader endpoints may return 200',
     },
   ]);

@@ -45,13 +45,7 @@ export function watchClocks(facts: FindingContext): FindingWatcher {
         ...(drifts.size === 0 ? [] : ['synchronise the clocks, or raise `clockDriftBound`']),
         ...(options.reads === 'lease' ? ['set `reads: read-index` for reads that rely on no clock'] : []),
       ];
-      const finding = facts.finding(
-        'clock-error',
-        [...drifts.keys()],
-        text,
-        `${capitalize(steps.join('; '))}.`,
-      );
-      return [{ ...finding, subjects: [...finding.subjects, ...stops.keys()] }];
+      return [{ kind: 'clock-error', text, remedy: `${capitalize(steps.join('; '))}.` }];
     },
   };
 }

@@ -113,7 +113,6 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
     findings: () =>
       [...touched].map(([id, atMicros]) => ({
         kind: KIND_PREFIX + id,
-        subjects: [],
         text: describeDifference(id),
         atMicros,
       })),

@@ -50,11 +50,7 @@ export function watchIneffectiveFaults({ generated }: FindingContext): FindingWa
     },
     findings() {
       const unsent = [...missed].map((state) => {
-        return {
-          kind: 'state-not-reached',
-          subjects: [],
-          text: `a request was not sent: ${notReached(state)}`,
-        };
+        return { kind: 'state-not-reached', text: `a request was not sent: ${notReached(state)}` };
       });
       const ineffective = [...skipped, ...waiting.values()].filter((fault) => inFile.has(fault));
       if (planned === 0 || (hasInjected && ineffective.length === 0)) return unsent;
@@ -67,7 +63,7 @@ export function watchIneffectiveFaults({ generated }: FindingContext): FindingWa
       const text = hasInjected
         ? `${ineffective.length} of ${inFile.size} planned faults did not take effect${which}`
         : `none of the planned faults (${planned}) took effect${which}`;
-      return [{ kind: FAULTS_WITHOUT_EFFECT, subjects: [], text }, ...unsent];
+      return [{ kind: FAULTS_WITHOUT_EFFECT, text }, ...unsent];
     },
   };
 }

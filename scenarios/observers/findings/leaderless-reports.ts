@@ -54,7 +54,7 @@ export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
           `${facts.names(group.map(([node]) => node))} logged ${label}: no leader for ${group.length > 1 ? 'up to ' : ''}${longest}`,
         ];
       });
-      return texts.length === 0 ? [] : [facts.finding('leaderless', [...logged.keys()], texts.join('; '))];
+      return texts.length === 0 ? [] : [{ kind: 'leaderless', text: texts.join('; ') }];
     },
   };
 }

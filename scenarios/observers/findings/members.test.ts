@@ -18,7 +18,6 @@ it('names the running members of separate clusters, and advises to keep the larg
   expect(severalClusters(new FakeCluster().stop(4).change([0], { cluster: 2 }).facts)).toEqual([
     {
       kind: 'several-clusters',
-      subjects: ['ctrl2', 'ctrl3', 'ctrl4', 'ctrl1'],
       text: '2 clusters exist, each with its own data: ctrl2, ctrl3 and ctrl4 in one, ctrl1 in another',
       remedy: 'Keep one of them. To keep the first, wipe and restart ctrl1: a blank controller joins it.',
     },

@@ -16,7 +16,7 @@ export function watchFullDisks(facts: FindingContext): FindingWatcher {
       [...stops].map(([node, times]) => {
         const name = facts.name(node);
         const text = `${name} stopped ${formatTimes(times)}: its disk was full`;
-        return facts.finding('disk-full', [node], text, `Free space on the disk of ${name}.`);
+        return { kind: 'disk-full', text, remedy: `Free space on the disk of ${name}.` };
       }),
   };
 }
@@ -37,7 +37,7 @@ export function severalClusters(facts: FindingContext): readonly Finding[] {
   const group = clusters.map((members, i) => `${facts.names(members)} in ${i === 0 ? 'one' : 'another'}`);
   const text = `${clusters.length} clusters exist, each with its own data: ${group.join(', ')}`;
   const hint = `Keep one of them. To keep the first, wipe and restart ${facts.names(clusters.slice(1).flat())}: a blank controller joins it.`;
-  return [facts.finding('several-clusters', clusters.flat(), text, hint)];
+  return [{ kind: 'several-clusters', text, remedy: hint }];
 }
 
 /**
@@ -74,7 +74,7 @@ export function watchReturns(facts: FindingContext): FindingWatcher {
         const name = view.name(node);
         const text = `${name} was removed at ${moment(removedAt)}, and joined again by itself at ${moment(view.now)}`;
         const hint = `Stop ${name} before its removal, to keep it out.`;
-        found.push(facts.finding('unasked-return', [node], text, hint));
+        found.push({ kind: 'unasked-return', text, remedy: hint });
       }
       members = now;
       index = note.configuration.index;

@@ -16,7 +16,7 @@ export function watchSnapshotLoops(facts: FindingContext): FindingWatcher {
       const value = trailingLogs === undefined ? '' : `: ${count(trailingLogs)}`;
       const text = `${facts.name(node)} installed ${count(snapshots)} snapshots in a row without catching up: the leader had already discarded the next entries (\`trailingLogs\`${value})`;
       const hint = 'Raise `trailingLogs`; `--vary trailingLogs=…` compares values.';
-      return [{ ...facts.finding('snapshot-loop', [node], text, hint), times: snapshots }];
+      return [{ kind: 'snapshot-loop', text, remedy: hint, times: snapshots }];
     },
   };
 }

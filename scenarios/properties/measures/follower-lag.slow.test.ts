@@ -67,7 +67,7 @@ it('the lag and the repeated snapshots are those that the states and the notes s
 });
 
 it.each([
-  [5, [{ subjects: ['ctrl3'], text: expect.stringContaining('`trailingLogs`: 5') as string }]],
+  [5, [{ text: expect.stringMatching(/^ctrl3 .*`trailingLogs`: 5/) as string }]],
   [100, []],
 ])('a slow follower gets a warning only if it loops, with trailingLogs %i', (trailingLogs, warnings) => {
   let findings: ReturnType<typeof findingsWatch> | undefined;

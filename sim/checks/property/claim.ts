@@ -7,8 +7,8 @@ export interface Finding {
   readonly kind: string;
   /** Tells findings of one kind apart, so that a campaign lists each. Default: it lists one of each kind. */
   readonly key?: string;
-  /** Names of the nodes involved. */
-  readonly subjects: readonly string[];
+  /** Names of the nodes involved. No report shows them. */
+  readonly subjects?: readonly string[];
   /** The observation, in one sentence. */
   readonly text: string;
   /** The cause, shown on its own line. */
@@ -24,7 +24,7 @@ export interface Finding {
 }
 
 /** What speaks against a result, or the evidence that refutes it. A verdict depends on nothing else. */
-export interface Claim extends Omit<Finding, 'subjects'> {
+export interface Claim extends Finding {
   /** The `failure` of the entry of `accept` that sets it aside. Users store it. Absent if no entry can. */
   readonly id?: string;
   /** It makes a result `VIOLATED`, `VACUOUS` or `INCOMPLETE`. Absent for a warning, which changes no verdict. */

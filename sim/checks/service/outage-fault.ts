@@ -70,5 +70,5 @@ export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
   if (worst === undefined) return [];
   const seconds = Math.floor(worst.outlastedBy / SECOND);
   const text = `an outage that began at ${formatSecond(worst.from)} went on for ${seconds} s while no fault was active`;
-  return [{ kind: SLOW_RECOVERY, subjects: [], text, times: slow.length }];
+  return [{ kind: SLOW_RECOVERY, text, times: slow.length }];
 }

@@ -43,8 +43,7 @@ export function allObservers<T extends ProcessTypes>(observers: readonly RunObse
         ({ isMet }) => isMet === true || result.violation === null,
       );
       const claims = merged.filter(({ severity, isMet }) => severity !== undefined || isMet === true);
-      const warnings = merged.flatMap((each) => (claims.includes(each) ? [] : { ...each, subjects: [] }));
-      const findings = [...warnings, ...plain];
+      const findings = [...merged.filter((each) => !claims.includes(each)), ...plain];
       return { ...all, ...(claims.length > 0 && { claims }), ...(findings.length > 0 && { findings }) };
     },
   };

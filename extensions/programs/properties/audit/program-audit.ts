@@ -3,7 +3,6 @@ import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
 import { isSettling } from '../../../../sim/world/spec/settling-process.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import { hasCommittedWrite } from '../../databases/shared/committed-writes.ts';
-import { refusalGaps } from '../caught-refusals.ts';
 import { growingConnections } from '../connection-growth.ts';
 import { NO_LEAKS } from '../ready-made/no-leaks.ts';
 import { runningPrograms } from '../running-nodes.ts';
@@ -51,5 +50,4 @@ export const PROGRAM_AUDITS: readonly Audit[] = [
   rejectedStatementAudit,
   growthAudit,
   writeAudit,
-  ({ claim }) => ({ onResult: (_result, findings) => refusalGaps(findings).forEach((each) => claim(each)) }),
 ];

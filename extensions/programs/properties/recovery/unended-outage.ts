@@ -54,7 +54,6 @@ function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[
   const text = `an outage of ${durationOfMicros(now - first.requestedAt)} lasted to the end of the run: ${formatOperation(last)}`;
   return {
     kind: UNENDED_OUTAGE,
-    subjects: [view.name(last.node)],
     text: work === null ? text : `${text}; it may end after ${work}`,
     remedy: 'Add the property answersInTheEnd() to wait, and to fail if it never ends.',
   };

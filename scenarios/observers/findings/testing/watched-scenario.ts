@@ -43,8 +43,7 @@ export function watchedScenario(text: string, seed: number): WatchedRun {
 /** Returns the non-empty findings, or null if there are none. */
 function attentionIn(found: ClusterFindings | null): Attention | null {
   if (found === null) return null;
-  const { refused, nonMembers, findings } = found;
-  const remarks = findings.map(({ subjects: _, ...remark }) => remark);
+  const { refused, nonMembers, findings: remarks } = found;
   if (refused.length + nonMembers.length + remarks.length === 0) return null;
   return { refused, nonMembers, ...(remarks.length > 0 && { remarks }) };
 }
