@@ -102,6 +102,16 @@ requests: [${bodies.map((body, n) => `{ at: ${2 + 4 * n}s, node: ann, body: ${bo
     expect(acceptable).toContain(`observed ${subject}`);
   });
 
+  it('a resource may stay deleted if the response to that is lost, and the next write never arrives', async () => {
+    const app = server(`if (request.method === 'PUT') fs.writeFileSync('note', '');
+      else if (request.method === 'DELETE') { fs.rmSync('note'); await new Promise((done) => setTimeout(done, 200)); }
+      else if (!fs.existsSync('note')) status = 404`);
+    const [write, remove] = [send('PUT', 'note'), send('DELETE', 'note')];
+    const scenario = killing(6100, write, remove, write, ...READS).replace('10s, node', '6500ms, node');
+    const result = await campaignOf(parts, app, scenario);
+    expect(result.observed + result.undecided).not.toContain('the status 404');
+  });
+
   it('a denial of all later requests fails', async () => {
     const scenario = killing(1990, send('PUT', ''), ...READS);
     expect((await campaignOf(parts, forgetful(401), scenario)).observed).toContain('the status 401');
@@ -255,6 +265,40 @@ describe.each([
   });
 });
 
+describe('beside a missing command that the program has handled', () => {
+  const GIT =
+    "import { spawnSync } from 'node:child_process'; import { always as holds } from 'lockstep/assert'; spawnSync('git', ['describe']);";
+
+  it.each([
+    ['a false assertion', '...service', "holds('it is paid once', count < 2)"],
+    ['a later crash', '...service', 'setTimeout(() => null.total, 100)'],
+    [
+      'a granted request that must be denied',
+      '...service, requests: { ann: [{ ...get, expectedStatus: 403 }] }',
+      '',
+    ],
+  ])('%s fails', async (_name, parts, code) => {
+    expect((await campaignOf(parts, server(code, GIT))).outcome).toBe('violated');
+  });
+
+  it('a lasting refusal fails', async () => {
+    expect((await campaignOf(killedAt('3'), GIT + forgetful(401))).outcome).toBe('violated');
+  });
+
+  it("the entry for a crash in the same step accepts no other function's, and that of the crash itself still matches", async () => {
+    const crashIn = (name: string, git = "spawnSync('git', ['describe']);") =>
+      server(`if (count === 2) setTimeout(() => (function ${name}() { ${git} null.total; })())`, GIT);
+    const { acceptable } = await campaignOf('...service', crashIn('first'));
+    const ofCrash = acceptable.filter((id) => id.includes('no-crash'));
+    const other = await campaignOf(`...service, ${accepting(ofCrash)}`, crashIn('second'));
+    expect(other.undecided).toMatch(/no-crash, .*second/);
+
+    const signature = ofCrash[0].replace(/^.*?simulated: /, '');
+    const accepted = await campaignOf(`...service, ${accepting([signature])}`, crashIn('first'));
+    expect(accepted.undecided).not.toContain('no-crash');
+  });
+});
+
 it('a TypeError after a command that the simulation lacks is no failure', async () => {
   const app = server(
     "try { if (count === 2) spawnSync('git', ['describe']).stdout.toString(); } catch (error) { console.error(error); status = 500; }",
@@ -304,7 +348,7 @@ it('the entry for one undecided check does not accept another of the same proper
   const second = await campaignOf(`${parts}, ${accepting(first.acceptable)}`, app);
 
   expect(
-    [first, second].map(({ undecided }) => /not simulated: (\S+ \S+)/.exec(undecided)?.[1]).sort(),
+    [first, second].map(({ undecided }) => /The request is (\S+ \S+)\./.exec(undecided)?.[1]).sort(),
   ).toEqual(['GET http://app/tag', 'GET http://app/version']);
 });
 

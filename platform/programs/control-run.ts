@@ -7,9 +7,9 @@ import type { Exchange } from '../../sim/runs/results/system-run.ts';
  * A *control run* has the seed of a run that looks like a failure, and shows whether a correct system would do the same.
  *
  * To a correct service, a fault only decides which requests take effect. So a refusal is its own behaviour if it also comes
- * without faults: either with all requests, as when a shop sells out, or with only the granted ones, as when the request that
- * creates a resource is lost. If it comes in neither of these runs, the faults have damaged the service,
- * unless it ends when the run is given more time, as with a lease.
+ * without faults: with all requests, as when a shop sells out; with only the granted ones, as when the request that creates a
+ * resource is lost; or with those too whose response is lost. If it comes in none of these runs, the faults have damaged the
+ * service, unless it ends when the run is given more time, as with a lease.
  */
 
 /** Derives the input of a control run. */
@@ -25,10 +25,15 @@ const prolonged: Control = ({ span: { chaos, recovery }, ...input }, system) => 
 
 const faultless: Control = (input) => ({ ...withoutFaults(input, { kind: 'all' }), sparesMocks: true });
 
-/** It also omits the requests that have failed since the first fault, apart from the suspect ones and those of the recovery. */
-function onlyGranted(exchanges: readonly Exchange[], suspects: readonly RefusalSeries[]): Control {
-  const isKept = ({ at, groups, refusal, faultsEndAt }: Exchange): boolean =>
+/** It also omits the requests that have failed since the first fault, apart from the suspect ones, those of the recovery, and optionally the uncertain ones. */
+function withoutFailed(
+  exchanges: readonly Exchange[],
+  suspects: readonly RefusalSeries[],
+  keepsUncertain: boolean,
+): Control {
+  const isKept = ({ at, groups, refusal, faultsEndAt, isUncertain }: Exchange): boolean =>
     refusal === null ||
+    (keepsUncertain && isUncertain) ||
     faultsEndAt < 0 ||
     suspects.some(({ group, since }) => at >= since && groups.includes(group));
   const sent = exchanges.flatMap((each) => {
@@ -84,19 +89,25 @@ export async function withTestedSuspicions<O extends Observed>(
       ...(claim.suspicion?.kind === 'prolonged' ? waited(claim, await run(prolonged)) : [claim]),
     );
   const [exchanges, suspects] = [outcome.exchanges ?? [], afterWait.flatMap(seriesOf)];
-  const [granted, later] = [onlyGranted(exchanges, suspects), repeating(exchanges, suspects)];
+  const mixes = exchanges.some(({ isUncertain }) => isUncertain) ? [false, true] : [false];
+  const controls = [faultless, ...mixes.map((each) => withoutFailed(exchanges, suspects, each))];
+  const later = repeating(exchanges, suspects);
   const test = async (series: RefusalSeries): Promise<'own' | 'damage' | 'unknown'> => {
-    const all = compared(series, await run(faultless));
-    // What does not succeed without faults either was not broken by them.
-    if (all.isAlike || all.neverSucceeds) return 'own';
-    const fewer = compared(series, await run(granted));
-    if (fewer.isAlike) return 'own';
+    const results = [];
+    for (const control of controls) {
+      const result = compared(series, await run(control));
+      // What never succeeds with all requests and without faults was not broken by them.
+      if (result.isAlike || (control === faultless && result.neverSucceeds)) return 'own';
+      results.push(result);
+    }
     if (series.mayEnd === true) {
       const since = (exchanges.at(-1)?.at ?? 0) + 1;
       const { serves, hasPassed } = compared({ ...series, since }, await run(later));
       if (serves || !hasPassed) return serves ? 'own' : 'unknown';
     }
-    return all.lacksIt && fewer.lacksIt && (all.serves || fewer.serves) ? 'damage' : 'unknown';
+    return results.every(({ lacksIt }) => lacksIt) && results.some(({ serves }) => serves)
+      ? 'damage'
+      : 'unknown';
   };
   const claims: Claim[] = [];
   for (const claim of afterWait) {

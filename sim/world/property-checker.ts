@@ -277,15 +277,13 @@ export class PropertyChecker<T extends ProcessTypes> {
     const { info } = tally;
     // A monitor can report a violation while it is being created, before this list is assigned.
     const monitors = this.monitors as readonly Monitor<T>[] | undefined;
-    for (const monitor of this.isUnchecked ? [] : (monitors ?? [])) {
+    for (const monitor of monitors ?? []) {
       const excuse = monitor.excuseFor?.(info, found) ?? null;
-      const isFatal = excuse !== null && BUILT_IN.includes(info);
-      if (excuse !== null) tally.excuse(excuse, isFatal ? found.message : found.seen);
+      if (excuse !== null) tally.excuse(excuse, found.seen);
       else if (monitor.excuses?.(info, found) === true)
         tally.leaveUndecided(`a monitor has excused a violation: ${found.seen}`);
       else continue;
       tally.hasDiscardedViolation = true;
-      if (isFatal) this.giveUp();
       return;
     }
     const detail = { ...found, ...found.more?.() };
@@ -294,6 +292,14 @@ export class PropertyChecker<T extends ProcessTypes> {
     const broader = detail.isCauseOptional && { withoutCause: this.signatureOf(property, uncaused, places) };
     if (outline !== null && this.accepts(tally, { signature, outline, ...broader }, detail.message))
       return found.onAccepted?.();
+    const [lack] = this.isUnchecked
+      ? []
+      : (monitors ?? []).flatMap((each) => each.lackBehind?.(info, found) ?? []);
+    if (lack !== undefined) {
+      tally.excuse(lack, signature);
+      tally.hasDiscardedViolation = true;
+      return BUILT_IN.includes(info) ? this.giveUp() : found.onAccepted?.();
+    }
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node, found) ?? []) ?? [];
     const clues = [...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {

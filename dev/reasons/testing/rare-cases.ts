@@ -40,7 +40,7 @@ export const GAPS: Record<string, Case> = {
   'a lasting refusal after a missing command': {
     wrong: killedAt('3'),
     files: {
-      'app.mjs': `import { spawnSync } from 'node:child_process'; spawnSync('git', ['describe']); ${forgetful(401)}`,
+      'app.mjs': `import { spawnSync } from 'node:child_process'; spawnSync('ffmpeg', ['-version']); ${forgetful(401)}`,
     },
     says: 'which followed something that is not simulated',
   },

@@ -16,7 +16,10 @@ import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
 import { startingOn } from '../runtime/current.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { isTolerated } from '../runtime/tolerated-errors.ts';
-import { LACK, TOLERATE_THE_LACK, gap, met } from '../../../sim/checks/property/claim.ts';
+import { NO_CRASH } from '../../../sim/checks/property/built-in.ts';
+import { gap, missed } from '../../../sim/checks/property/claim.ts';
+import type { Operation } from './ready-made/operations.ts';
+import { ANSWERS_IN_THE_END, NO_SERVER_ERRORS } from './responses.ts';
 
 type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
 
@@ -26,6 +29,9 @@ const KINDS: ReadonlySet<unknown> = new Set<RefusalNote['kind']>([
   'command-missing',
   'call-unsimulated',
 ]);
+
+const TOLERATE_THE_LACK =
+  "If the program behaves in the same way without that, name it in the program's option tolerate.";
 
 const UNSIMULATED_HINT =
   'The call has failed, although it works on Linux, so the program may have run without a feature. docs/your-code/go.md lists what is simulated.';
@@ -59,42 +65,80 @@ export const NOT_SIMULATED = defineExcuse({
   remedy: TOLERATE_THE_LACK,
 });
 
+/** Something that a program has lacked, at the event with this number. */
+interface Lack extends Pick<CommandNote, 'isProbe' | 'byPackage'> {
+  readonly event: number;
+  readonly text: string;
+  readonly excuse: Excuse;
+}
+
+const lacksOfRuns = new WeakMap<WorldView<ProcessTypes>, readonly Lack[]>();
+
 /**
- * Reports the native addons, commands, Node APIs and system calls that programs have lacked, and blames no later failure on them.
- * State can carry the effect to any later time, and messages or a shared disk to any node. A package has a fallback for its
- * probes, so those explain only the response of a request during which they fail. They would otherwise hide every failure of a
- * service whose package looks for `ldd`.
+ * Returns the lack that can explain how a request has failed, from the events of its start and its response. A lack explains
+ * the requests during which it occurs. State and messages can carry its effect to later ones too, but a caller has a fallback
+ * for a probe: one of the project's own code explains only later server errors, and a package's, such as `ldd`, nothing later.
+ */
+function lackBehind(
+  view: WorldView<ProcessTypes>,
+  property: string,
+  from: number,
+  to: number,
+): Lack | undefined {
+  const lasts = ({ isProbe, byPackage }: Lack): boolean =>
+    !(property === NO_SERVER_ERRORS ? byPackage : isProbe);
+  return lacksOfRuns.get(view)?.find((lack) => lack.event <= to && (lack.event >= from || lasts(lack)));
+}
+
+/** Returns a claim about a failed request, or a gap in its place if a lack can explain that. */
+export function unlessLacking(
+  view: WorldView<ProcessTypes>,
+  { requestEvent, responseEvent }: Pick<Operation, 'requestEvent' | 'responseEvent'>,
+  claim: Claim,
+): Claim {
+  const lack = lackBehind(view, claim.property ?? NO_SERVER_ERRORS, requestEvent, responseEvent);
+  if (lack === undefined) return claim;
+  return missed(
+    claim.key ?? '',
+    `which followed something that is not simulated: ${lack.text}`,
+    TOLERATE_THE_LACK,
+  );
+}
+
+/**
+ * Reports the native addons, commands, Node APIs and system calls that programs have lacked. A program is not blamed for a crash
+ * in the same step, or for a failed request that {@link lackBehind} explains. Any other violation gets the lacks as a clue.
  */
 export const lacks: PropertyFamily<ProcessTypes> = {
   name: 'lacks',
   properties: [],
   isAlwaysOn: true,
   monitor(view, report) {
-    let first: Excuse | undefined;
-    let probe: { readonly event: number; readonly excuse: Excuse } | undefined;
-    const reported = new Set<string>();
+    const all: Lack[] = [];
+    lacksOfRuns.set(view, all);
     const onNote = (node: NodeIndex, note: unknown): void => {
-      const lack = refusalIn(view, node, note);
-      if (lack === null) return;
-      const { text, remedy: hint } = lack;
-      const open = reported.has(text) ? null : gapOfLack(view, node, note);
-      if (open !== null) for (const each of [lack, open]) report.claim?.(each);
-      reported.add(text);
-      if (first !== undefined) return;
-      const excuse = { ...NOT_SIMULATED, remedy: `${text}. ${hint} ${TOLERATE_THE_LACK}` };
-      if ((note as CommandNote).byPackage === true) return void (probe = { event: view.events, excuse });
-      first = excuse;
-      report.claim?.({ ...met(LACK), text });
+      const found = refusalIn(view, node, note);
+      if (found === null) return;
+      const { text, remedy: hint } = found;
+      const known = all.find((each) => each.text === text);
+      const open = known === undefined ? gapOfLack(view, node, note) : null;
+      if (open !== null) for (const each of [found, open]) report.claim?.(each);
+      const excuse = known?.excuse ?? { ...NOT_SIMULATED, remedy: `${text}. ${hint} ${TOLERATE_THE_LACK}` };
+      all.push({ ...(note as CommandNote), event: view.events, text, excuse });
     };
+    const own = (): Lack[] => all.filter(({ byPackage }) => byPackage !== true);
     return {
       onNote,
-      excuseFor(_property, { node, notes = [], evidence = [] }) {
+      lackBehind({ id }, { node, notes = [], evidence = [] }) {
         if (node !== null) for (const note of notes) onNote(node, note);
-        const [sent = Infinity, responded] = evidence.slice(-2);
-        return (
-          first ??
-          (probe !== undefined && responded === view.events && probe.event >= sent ? probe.excuse : null)
-        );
+        if (id === NO_CRASH.id) return own().find(({ event }) => event === view.events)?.excuse ?? null;
+        if (id !== NO_SERVER_ERRORS && id !== ANSWERS_IN_THE_END) return null;
+        const [from = 0, to = from] = evidence.slice(-2);
+        return lackBehind(view, id, from, to)?.excuse ?? null;
+      },
+      clues() {
+        const lines = [...new Set(own().map(({ text }) => text))];
+        return lines.length === 0 ? [] : [{ label: 'lacked', lines }];
       },
     };
   },

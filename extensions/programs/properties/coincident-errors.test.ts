@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { coincidentErrors } from './coincident-errors.ts';
-import { NO_SERVER_ERRORS } from './ready-made/no-server-errors.ts';
+import { NO_SERVER_ERRORS } from './responses.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
 

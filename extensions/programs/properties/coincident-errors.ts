@@ -1,7 +1,7 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
 import { FaultAftermath } from './ready-made/fault-aftermath.ts';
-import { NO_SERVER_ERRORS } from './ready-made/no-server-errors.ts';
+import { NO_SERVER_ERRORS } from './responses.ts';
 import { serverStatusOf, trackOperations } from './ready-made/operations.ts';
 
 /** A request that has waited this long during a fault has probably met a timeout. */

@@ -114,25 +114,32 @@ testExcuse(NEVER_READY, {
 
 const NO_GIT = { kind: 'command-missing', command: 'git' };
 
-/** Returns what becomes of a violation that is reported now. */
-function reportedIn(world: MockWorld, evidence: readonly number[] = []) {
-  const excuse = world.monitors[0].excuseFor?.({}, { evidence });
+/** Returns what becomes of a violation after a lack at event 2, whose evidence is a request and its response. */
+function afterLack(id: string, note: object, evidence = [3, 4]) {
+  const world = new MockWorld(lacks).note(DB, null, { ...NO_GIT, ...note }, null, null);
+  const excuse = world.monitors[0].lackBehind?.({ id }, { evidence });
   return { causes: excuse ? [excuse.cause] : [], violation: excuse ? null : {} };
 }
 
 testExcuse(NOT_SIMULATED, {
-  alone: () => reportedIn(new MockWorld(lacks).note(DB, NO_GIT).at(60)),
-  // The bug shows before the command is missing.
-  withBug: () => reportedIn(new MockWorld(lacks)),
+  alone: () => afterLack('no-server-errors', {}),
+  withBug: () => afterLack('assertions-hold', {}),
 });
 
+const [OWN_PROBE, PROBE] = [{ isProbe: true }, { isProbe: true, byPackage: true }];
+
 it.each([
-  ['during which it fails', [1, 3], true],
-  ['that follows it', [3, 3], false],
-  ['that has ended before the violation', [1, 2], false],
-])("a package's probe and a request %s", (_name, evidence, isExcused) => {
-  const world = new MockWorld(lacks).note(DB, null, { ...NO_GIT, isProbe: true, byPackage: true }, null);
-  expect(reportedIn(world, evidence).violation === null).toBe(isExcused);
+  ['no-server-errors', PROBE, [1, 3], true],
+  ['no-server-errors', PROBE, [3, 4], false],
+  ['no-server-errors', OWN_PROBE, [3, 4], true],
+  ['answers-in-the-end', OWN_PROBE, [1, 3], true],
+  ['answers-in-the-end', OWN_PROBE, [3, 4], false],
+  ['answers-in-the-end', {}, [3, 4], true],
+  ['answers-in-the-end', {}, [0, 1], false],
+  ['no-crash', {}, [], false],
+  ['linearizable', {}, [1, 3], false],
+])('judges %s after a lack %j, for a request in the events %j', (id, note, evidence, isExcused) => {
+  expect(afterLack(id, note, evidence).violation === null).toBe(isExcused);
 });
 
 /** The final reads of ann and bob get these results, while db fails to read that key. */

@@ -47,7 +47,8 @@ export interface ProgramOptions {
   readonly restart?: Duration | false;
   /**
    * The uncaught errors that are expected, as parts or patterns of their message or code, or of a cause's:
-   * `['ECONNREFUSED', /terminat/]`. All others violate `no-crash`.
+   * `['ECONNREFUSED', /terminat/]`. All others violate `no-crash`. An entry can also name a command, an addon or an API that
+   * the simulation lacks, and without which the program behaves in the same way: `['the command git']`.
    */
   readonly tolerate?: readonly (string | RegExp)[];
   /**

@@ -15,6 +15,7 @@ import type {
 } from '../../../sim/index.ts';
 import { failure, gap } from '../../../sim/checks/property/claim.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
+import { unlessLacking } from '../properties/caught-refusals.ts';
 import { FIX_OR_TOLERATE, FaultyCode } from '../properties/faulty-code.ts';
 import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
@@ -184,13 +185,17 @@ export class ScriptRun implements UnsettledRun {
    * status itself, but does not see the error behind it.
    */
   watchRequest(request: { readonly url: string; readonly method?: string }): (status: number) => void {
-    const sent = { request, requestedAt: this.world.view.now };
+    const { view } = this.world;
+    const [sent, requestEvent] = [{ request, requestedAt: view.now }, view.events];
     return (status) => {
       const error = this.faultyCode?.behind(sent, status);
-      if (error !== undefined)
-        this.claims.push(
-          failure(`the server errors from ${error}`, 'because faulty code has logged this', FIX_OR_TOLERATE),
-        );
+      if (error === undefined) return;
+      const claim = failure(
+        `the server errors from ${error}`,
+        'because faulty code has logged this',
+        FIX_OR_TOLERATE,
+      );
+      this.claims.push(unlessLacking(view, { requestEvent, responseEvent: view.events }, claim));
     };
   }
 

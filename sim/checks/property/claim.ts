@@ -69,7 +69,7 @@ export const UNMET = 'unmet-obligation';
 
 /** The starts of the ids of a gap, and of something that a run was seen to do wrong. */
 export const UNCHECKED = 'unchecked ';
-export const OBSERVED = 'observed ';
+const OBSERVED = 'observed ';
 
 /** Matches the line and column after the name of a source file, which change with each edit. */
 const POSITION = /(?<=\.(?:[cm]?[jt]sx?|go)):\d+(?::\d+)?/g;
@@ -138,13 +138,6 @@ export function suspected(claim: Claim, property: string, suspicion: Suspicion):
 export function met(subject: string): Claim {
   return { ...sentence(subject, ''), isMet: true };
 }
-
-/** The key of the claim, always met, whose text says what a program of the run has lacked in the simulation. */
-export const LACK = 'lack';
-
-/** The hint for a failure that follows such a lack. */
-export const TOLERATE_THE_LACK =
-  "If the program behaves in the same way without that, name it in the program's option tolerate.";
 
 /** A run that has only a warning has come closer to meeting a claim than one with a gap. */
 const PRECEDENCE = ['gap', 'untested', undefined, 'failure'];

@@ -152,6 +152,8 @@ export interface Monitor<T extends ProcessTypes> {
   excuses?(property: PropertyInfo, violation: ViolationDetail): boolean;
   /** Like {@link Monitor.excuses}, but names the cause. Returns null if it cannot explain the violation. */
   excuseFor?(property: PropertyInfo, violation: ViolationDetail): Excuse | null;
+  /** Like {@link Monitor.excuseFor}, for a violation that is not accepted, and may be the simulation's fault. Lockstep's own hook. */
+  lackBehind?(property: PropertyInfo, violation: ViolationDetail): Excuse | null;
   /**
    * Called when any monitor has reported a violation of `property`. Returns observations that may explain it.
    */

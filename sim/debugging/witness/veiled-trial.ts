@@ -164,7 +164,15 @@ const HOOKS = {
 } as const satisfies Record<
   Exclude<
     keyof Monitor<ProcessTypes>,
-    'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'excuses' | 'excuseFor' | 'clues'
+    | 'parts'
+    | 'stepsOf'
+    | 'sendsOf'
+    | 'deliversOf'
+    | 'overtime'
+    | 'excuses'
+    | 'excuseFor'
+    | 'lackBehind'
+    | 'clues'
   >,
   number | null
 >;

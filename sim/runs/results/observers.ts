@@ -1,4 +1,4 @@
-import { LACK, OBSERVED, TOLERATE_THE_LACK, mergeClaims, missed } from '../../checks/property/claim.ts';
+import { mergeClaims } from '../../checks/property/claim.ts';
 import type { Claim, Finding } from '../../checks/property/claim.ts';
 import type { Monitor } from '../../checks/property/property.ts';
 import type { WorldView } from '../../checks/property/world-view.ts';
@@ -39,22 +39,10 @@ export function allObservers<T extends ProcessTypes>(observers: readonly RunObse
         claimed.push(...claims);
       }
       // A violation ends a run early, so such a run only reports what it has met.
-      const merged = mergeClaims(withoutBlame(claimed)).filter(
-        ({ isMet }) => isMet === true || result.violation === null,
-      );
+      const merged = mergeClaims(claimed).filter(({ isMet }) => isMet === true || result.violation === null);
       const claims = merged.filter(({ severity, isMet }) => severity !== undefined || isMet === true);
       const findings = [...merged.filter((each) => !claims.includes(each)), ...plain];
       return { ...all, ...(claims.length > 0 && { claims }), ...(findings.length > 0 && { findings }) };
     },
   };
-}
-
-/** Turns the failures and suspicions of a run into gaps, if one of its programs has lacked something in the simulation. */
-function withoutBlame(claims: readonly Claim[]): readonly Claim[] {
-  const lack = claims.find(({ key }) => key === LACK)?.text;
-  return claims.map((claim) =>
-    lack !== undefined && claim.id?.startsWith(OBSERVED) === true
-      ? missed(claim.key ?? '', `which followed something that is not simulated: ${lack}`, TOLERATE_THE_LACK)
-      : claim,
-  );
 }

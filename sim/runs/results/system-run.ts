@@ -121,6 +121,8 @@ export interface Exchange extends TimedRequest {
   refusal: string | null;
   /** The time by which all faults that had begun before its response were over. -Infinity before the first fault. */
   faultsEndAt: Micros;
+  /** Whether it may have taken effect although it has failed, as when its response is lost. */
+  isUncertain: boolean;
   /** The request that takes its place in a run that omits it, if any. */
   readonly substitute?: unknown;
 }

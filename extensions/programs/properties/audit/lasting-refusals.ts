@@ -1,21 +1,26 @@
 import { secondsOf } from '../../../../platform/programs/control-run.ts';
 import { failure, suspected } from '../../../../sim/checks/property/claim.ts';
 import type { RefusalSeries } from '../../../../sim/checks/property/claim.ts';
+import { NOT_MADE } from '../../../../sim/format/text/measure-name.ts';
 import type { Exchange } from '../../../../sim/runs/results/system-run.ts';
 import type { Audit } from '../../../../sim/system/audit/audited-run.ts';
 import { UNIQUE, fieldsNeededBy } from '../../runtime/requests/earlier-responses.ts';
 import { isFetch, methodOf } from '../../runtime/requests/requests.ts';
+import { unlessLacking } from '../caught-refusals.ts';
 import { declaredWaits } from '../declared-waits.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { hasSucceeded, kindOf, serverStatusOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { failureName } from '../ready-made/request-failures.ts';
 import { isThrottled } from '../ready-made/throttled-requests.ts';
-import { ANSWERS_IN_THE_END } from '../responses.ts';
+import { ANSWERS_IN_THE_END, responseKind } from '../responses.ts';
 import { UndisturbedTime } from '../undisturbed-time.ts';
 
 /** The number of equal refusals at the end of a run that make them lasting. */
 const MIN_LASTING = 3;
+
+/** The kinds of failure with which a request has reached no server. */
+const NEVER_ARRIVED = [NOT_MADE, 'ECONNREFUSED', 'EHOSTUNREACH', 'ENOTFOUND'];
 
 /** It uses up a value of `{unique}` as a lost request has, and reaches no server. */
 const TO_NOWHERE = { url: `about:{${UNIQUE}}` };
@@ -27,7 +32,7 @@ const TO_NOWHERE = { url: `about:{${UNIQUE}}` };
 export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) => {
   const exchanges: Exchange[] = [];
   /** Those that have got such a response. That property judges the others. */
-  const answered = new Set<Exchange>();
+  const answered = new Map<Exchange, Operation>();
   const [periods, time] = [new ProgramFaultPeriods(view), new UndisturbedTime(view)];
   const responses = trackOperations(view, (operation) => {
     const { request: body, requestedAt: at } = operation;
@@ -42,15 +47,18 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
         : [...new Set([kindOf(body), ...(http ? [`${methodOf(http)} ${http.url}`] : [])])],
       refusal: failureName(operation),
       faultsEndAt: Infinity,
+      isUncertain: true,
       ...(http && fieldsNeededBy(http).includes(UNIQUE) && { substitute: TO_NOWHERE }),
     };
     exchanges.push(exchange);
     return () => {
       exchange.faultsEndAt = time.hasFault ? Math.max(0, periods.endOfFaultsBefore(view.now)) : -Infinity;
       exchange.refusal = failureName(operation);
+      exchange.isUncertain =
+        !hasSucceeded(operation) && !NEVER_ARRIVED.includes(responseKind(operation.response));
       if (!hasSucceeded(operation) || (isServed === undefined && isThrottled(operation))) return;
       exchange.refusal = isMeantToFail ? null : refusalOf(operation, isServed);
-      if (!isMeantToFail) answered.add(exchange);
+      if (!isMeantToFail) answered.set(exchange, operation);
     };
   });
   return {
@@ -67,13 +75,13 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
         for (const [refusal, series] of Map.groupBy(
           lastingSeries(kind, alike, mayEnd),
           (each) => each.refusal,
-        ))
-          claim(
-            suspected(failure(`${refusal} of ${kind}`, reason, remedy), ANSWERS_IN_THE_END, {
-              kind: 'without-faults',
-              series,
-            }),
-          );
+        )) {
+          const found = failure(`${refusal} of ${kind}`, reason, remedy);
+          const suspect = suspected(found, ANSWERS_IN_THE_END, { kind: 'without-faults', series });
+          const first = alike.find((each) => each.refusal === refusal && each.at === series[0]?.since);
+          const operation = first && answered.get(first);
+          claim(operation === undefined ? suspect : unlessLacking(view, operation, suspect));
+        }
     },
   };
 };

@@ -8,7 +8,7 @@ import { shorten } from '../../runtime/labels/short-text.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isTolerated } from '../../runtime/tolerated-errors.ts';
 import { FaultAftermath } from '../ready-made/fault-aftermath.ts';
-import { NO_SERVER_ERRORS } from '../ready-made/no-server-errors.ts';
+import { NO_SERVER_ERRORS } from '../responses.ts';
 import { trackOperations } from '../ready-made/operations.ts';
 import { runningPrograms } from '../running-nodes.ts';
 

@@ -5,6 +5,7 @@ import { programOf } from '../../runtime/program-states.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import { isEngineError } from '../../runtime/tolerated-errors.ts';
+import { unlessLacking } from '../caught-refusals.ts';
 import { UndisturbedTime } from '../undisturbed-time.ts';
 import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
@@ -48,13 +49,13 @@ function auditSuccess({ node, request, response }: Operation, { view, claim }: A
 }
 
 /** A function may reject a call on purpose, as a server does with a 4xx status. An error of the language is like a 500. */
-function auditCall(call: Operation, { definition, claim }: AuditedRun): void {
+function auditCall(call: Operation, { definition, view, claim }: AuditedRun): void {
   const { request, response } = call;
   if (definition.defaultProperties === false || isFetch(request)) return;
   if (!isEngineError((Object(response) as HttpResponse).error ?? '')) return;
   const remedy = 'If the call is meant to fail, catch the error in its function, and return a result.';
   const reason = `because without any fault, ${formatOperation(call)}`;
-  claim(failure(`the faulty code in ${kindOf(request)}`, reason, remedy));
+  claim(unlessLacking(view, call, failure(`the faulty code in ${kindOf(request)}`, reason, remedy)));
 }
 
 /** An error meets an objective on latency as well as a success does. */

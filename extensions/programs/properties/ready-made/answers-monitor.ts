@@ -15,6 +15,7 @@ import { isFetch } from '../../runtime/requests/requests.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
+import { unlessLacking } from '../caught-refusals.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 import { StrandedRequests } from '../recovery/stranded-requests.ts';
@@ -442,7 +443,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       forbidsJump: hangs(this.view, last),
       setAside: () => this.setAside(last),
       ...(earlier === undefined && {
-        suspect: () => this.report.claim?.(earlyOutage(tries[0] ?? last, last)),
+        suspect: () =>
+          this.report.claim?.(unlessLacking(this.view, last, earlyOutage(tries[0] ?? last, last))),
       }),
       violation: (waited) =>
         violationOf(

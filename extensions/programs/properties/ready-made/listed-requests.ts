@@ -1,6 +1,7 @@
 import { failure, suspected } from '../../../../sim/checks/property/claim.ts';
 import type { Fault, Monitor, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
+import { unlessLacking } from '../caught-refusals.ts';
 import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
 import { isBehindSilence } from '../silent-connections.ts';
 import { causeAt, formatOperation, hasSucceeded, kindOf } from './operations.ts';
@@ -64,6 +65,7 @@ export class ListedRequests implements Monitor<ProcessTypes> {
     const reason = `whose last request has failed (${formatOperation(last)})`;
     const remedy = 'To have that request repeated until it is served, give the scenario maxRecovery: 1h.';
     const outage = failure(`the outage of ${kindOf(last.request)}`, reason, remedy);
-    this.report.claim?.(suspected(outage, ANSWERS_IN_THE_END, { kind: 'prolonged', cause: causeAt(last) }));
+    const claim = suspected(outage, ANSWERS_IN_THE_END, { kind: 'prolonged', cause: causeAt(last) });
+    this.report.claim?.(unlessLacking(this.view, last, claim));
   }
 }

@@ -8,6 +8,7 @@ import type {
   WorldView,
 } from '../../../../sim/index.ts';
 import { FIX_OR_TOLERATE, FaultyCode } from '../faulty-code.ts';
+import { NO_SERVER_ERRORS as ID } from '../responses.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import {
   causeAt,
@@ -20,10 +21,6 @@ import {
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../../sim/index.ts';
-
-/** The id of the property. */
-export const NO_SERVER_ERRORS = 'no-server-errors';
-const ID = NO_SERVER_ERRORS;
 
 // If no connection has failed meanwhile, `coincidentErrors` has the run repeated without faults.
 /** A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. */

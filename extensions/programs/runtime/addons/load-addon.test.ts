@@ -54,7 +54,10 @@ it.each([
     'argon2',
     `Loading it crashes Node ${process.version} with ${process.platform === 'win32' ? 'exit code 1' : 'SIGKILL'}`,
   ],
-  ['wrapper', 'Reinstall me\nHint: app was refused the native addon images (imported by wrapper < app.js).'],
+  [
+    'wrapper',
+    'Reinstall me | in Object.<anonymous>\nHint: app was refused the native addon images (imported by wrapper < app.js).',
+  ],
   ['serial', 'the native addon serial (imported by app.js)'],
   ['host', 'the native addon serial (imported by host < app.js)'],
   ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
