@@ -20,8 +20,9 @@ function isPort(value: unknown): value is MessagePort {
 
 /** The items of an iterable object. @throws Node's error for anything else */
 function itemsOf(given: unknown, name: string): readonly unknown[] {
-  if (typeof given === 'object' && given !== null && Symbol.iterator in given)
-    return [...(given as Iterable<unknown>)];
+  const iterator =
+    typeof given === 'object' && (given as Partial<Iterable<unknown>> | null)?.[Symbol.iterator]?.();
+  if (iterator && typeof iterator.next === 'function') return Iterator.from(iterator).toArray();
   throw withCode(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
 }
 

@@ -28,8 +28,9 @@ import { unsupportedError } from '../unsupported/unsupported.ts';
 
 const MAX_BYTES = 2 ** 31 - 1;
 
-/** Matches the devices and the kernel's files that every Linux has, and the simulated machine lacks. */
-const SPECIAL_FILE = /^\/(?:dev\/(?:null|zero|full|u?random|std(?:in|out|err)|fd\/\d+)$|proc\/|sys\/)/;
+/** Matches the devices, the kernel's files and Node's executable, which the simulated machine lacks. */
+const SPECIAL_FILE =
+  /^\/(?:dev\/(?:null|zero|full|u?random|std(?:in|out|err)|fd\/\d+)$|proc\/|sys\/|usr\/bin\/node$)/;
 
 /** Opens a file. For a special file, the error ends the run unless the program catches it. */
 function openFile(path: string, flags: number, mode: number): number {

@@ -50,7 +50,7 @@ export const os = {
   endianness: (): string => 'LE',
   freemem: (): number => GIB,
   getPriority,
-  homedir: (): string => USER.homedir,
+  homedir: (): string => program().process.env['HOME'] ?? USER.homedir,
   hostname: (): string => program().kernel.host.sharedAs ?? program().name,
   loadavg: (): number[] => [0, 0, 0],
   machine: (): string => 'x86_64',
@@ -61,7 +61,10 @@ export const os = {
   platform: (): string => 'linux',
   release: (): string => '6.1.0',
   setPriority,
-  tmpdir: (): string => '/tmp',
+  tmpdir(): string {
+    const { TMPDIR, TMP, TEMP } = program().process.env;
+    return (TMPDIR || TMP || TEMP || '/tmp').replace(/(?<=.)\/$/, '');
+  },
   totalmem: (): number => 2 * GIB,
   type: (): string => 'Linux',
   uptime: (): number => Math.floor(program().kernel.now / 1e6),

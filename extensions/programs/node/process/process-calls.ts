@@ -234,6 +234,7 @@ export const processCalls = withDetailsOf(process, {
   cwd,
   dlopen,
   emitWarning,
+  _fatalException: unsupportedFunction('process._fatalException', 'Throw the error in a callback.'),
   _getActiveHandles: getActiveHandles,
   _getActiveRequests: (): unknown[] => [],
   finalization,

@@ -144,6 +144,11 @@ await printTable('environment', (value) => (setEnvironmentData('key', value), ge
 
 const channels = ['a', 'a', 'a', 'b'].map((name) => new BroadcastChannel(name));
 const [sender, closed, receiver, alone] = channels;
+const withoutNext = { [Symbol.iterator]: () => ({}) };
+await printTable(
+  'no iterator',
+  withChannel((port) => port.postMessage(1, { transfer: withoutNext })),
+);
 await printTable('no name', () => new BroadcastChannel());
 await printTable('receiver', () => BroadcastChannel.prototype.close.call({}));
 await printTable('broadcast', (given) => alone.postMessage(...given), [[], [Symbol('s')], [1]]);
