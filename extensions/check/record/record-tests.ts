@@ -6,7 +6,7 @@ import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError } from '../../programs/api/project.ts';
 import type { ProgramCall } from '../../programs/api/project.ts';
 import { explainViewErrors, inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
-import type { DatabaseContents, Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
+import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
 import { formatCount } from '../../../reports/index.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
@@ -42,8 +42,8 @@ type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { read
 /**
  * Runs a test command with temporary servers for the system's databases, and records the requests that it
  * makes. If the tests expect a running service, starts the system's first program. Writes the recording
- * beside the system. The tests get the system's variables, except for those named in `withheld`. Unless
- * `isSetup` says that the system is only a guess, it also writes the schema of a database that has begun without tables.
+ * beside the system. The tests get the system's variables, except for those named in `withheld`. `isSetup` says
+ * that the system is only a guess.
  *
  * The tests may run more than once. If they record nothing and a connection was refused, they run again in
  * the same sandbox, with the service. If placeholders among the variables are `hiding` values of the tests'
@@ -141,7 +141,9 @@ export async function recordTests(
             ? []
             : hidingPlaceholders(forTests, envFilesOf(service), files);
         if (hiding.length > 0 && !isInterrupted) return { hiding };
-        const bare = empty.find((node) => requests.every(({ after }) => !hasTables(after?.[node])));
+        const bare = empty.find((node) =>
+          requests.every(({ after }) => Object.keys(after?.[node]?.tables ?? {}).length === 0),
+        );
         const [noTable] = (hasFailed && NO_TABLE.exec(stripVTControlCharacters(log))) || [];
         if (bare !== undefined && noTable !== undefined && !isInterrupted) {
           const cause = `temporary database began empty, and the tests failed with: ${noTable}`;
@@ -173,8 +175,6 @@ export async function recordTests(
             `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,
           );
         if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
-        for (const node of isSetup ? [] : empty)
-          notes.push(...offerSchema(node, requests, loaded.path, directory));
         const ofTests = variablesSetByTests(
           collector.variables,
           options(forTests).env as Variables,
@@ -220,10 +220,6 @@ export async function recordTests(
   } finally {
     stopListening();
   }
-}
-
-function hasTables(contents: DatabaseContents | undefined): contents is DatabaseContents {
-  return Object.keys(contents?.tables ?? {}).length > 0;
 }
 
 function whyCutShort({ wasIdle, exitCode, failure }: SandboxResult, hasSummary: boolean): string | undefined {
@@ -302,24 +298,5 @@ function notesOn(requests: readonly RecordedRequest[], refused: readonly number[
       ({ before, after }) => before === null || after === null,
       'found a table locked, and no state is recorded for them.',
     ),
-  ];
-}
-
-/**
- * If the tests or the service created the tables, writes their schema to `schema.sql` beside the system,
- * unless that file exists. Returns the advice to use it.
- */
-function offerSchema(
-  node: string,
-  requests: readonly RecordedRequest[],
-  system: string,
-  directory: string,
-): readonly string[] {
-  const contents = requests.at(-1)?.after?.[node];
-  const file = join(dirname(system), 'schema.sql');
-  if (!hasTables(contents) || contents.schema === '') return [];
-  if (!existsSync(resolve(directory, file))) writeFileWhole(resolve(directory, file), contents.schema);
-  return [
-    `The node ${node} starts without tables. Unless the service creates them, give it schema: './schema.sql' (see ${file}).`,
   ];
 }

@@ -179,7 +179,7 @@ async function withTriedWorkload(setup: ServiceSetup, host: SetupHost): Promise<
   const { workload, leftOut, hasLostAllWrites } = tried.reduce((best, each) =>
     each.workload.requests.length > best.workload.requests.length ? each : best,
   );
-  const sentences = leftOut.map(({ route, cause }) => `${route} is untested. ${cause}`);
+  const sentences = [...new Set(leftOut.map(({ route, cause }) => `${route} is untested. ${cause}`))];
   // An empty workload would give the user nothing to correct.
   await use({ workload: workload.requests.length > 0 ? workload : workloadOf(guess.drafts[0]), leftOut });
   if (workload.requests.length === 0 || hasLostAllWrites)

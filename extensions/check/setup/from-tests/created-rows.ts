@@ -25,11 +25,13 @@ export class CreatedRows {
   /** The requests of each such route, by the stem of its path's last segment. */
   private readonly routes: ReadonlyMap<string, readonly Exchange[]>;
 
+  /** The rows that the tests have had, as the JSON of each table. */
+  private readonly tables: readonly string[];
+
   constructor(exchanges: readonly Exchange[]) {
-    const creating = exchanges.filter(
-      ({ recorded, fields }) =>
-        recorded.method === 'POST' && fields.keys().some((name) => KEY_FIELD.test(name)),
-    );
+    const databases = exchanges.flatMap(({ recorded }) => Object.values(recorded.before ?? {}));
+    this.tables = [...new Set(databases.flatMap(({ tables }) => Object.values(tables)))];
+    const creating = exchanges.filter((each) => each.recorded.method === 'POST' && keysOf(each).length > 0);
     this.routes = Map.groupBy(creating, (each) => stemOf(collectionOf(each)));
   }
 
@@ -45,10 +47,20 @@ export class CreatedRows {
    */
   placeholderFor(value: string, context: string): string | undefined {
     const route = this.routes.get(stemOf(context)) ?? [];
-    const keys = route.flatMap(({ fields }) => [...fields].filter(([name]) => KEY_FIELD.test(name)));
-    const key = keys.find(([, each]) => each === value) ?? keys.find(([, each]) => isId(value) && isId(each));
+    const keys = route.flatMap(keysOf);
+    const isAlike = ([name, each]: readonly [string, string]): boolean =>
+      (isId(value) && isId(each)) ||
+      this.tables.some((rows) => rows.includes(`"${name.split('.').at(-1)}":${JSON.stringify(value)}`));
+    const key = keys.find(([, each]) => each === value) ?? keys.find(isAlike);
     return key === undefined ? undefined : `{${nameFor(route[0] as Exchange)}.${key[0]}}`;
   }
+}
+
+/** The fields of a response that may name its row, such as `id`, or `order_id` for `/orders`. */
+function keysOf(exchange: Exchange): readonly (readonly [name: string, value: string])[] {
+  const isOwnId = (name: string): boolean =>
+    stemOf(/\w+(?=Id$|_id$)/.exec(name)?.[0] ?? '?') === stemOf(collectionOf(exchange));
+  return [...exchange.fields].filter(([name]) => KEY_FIELD.test(name) || isOwnId(name));
 }
 
 function collectionOf({ recorded }: Exchange): string {

@@ -50,7 +50,7 @@ export function literalRequest({ recorded, text, json }: Exchange): HttpRequest 
 
 /**
  * Returns the forms in which a request may succeed many times. All have placeholders for created rows. The first has
- * fresh values for unique columns. The others take the values that an earlier request has created, keep those of the
+ * fresh values for unique columns. The others take the values that an earlier request has created, use only letters, keep those of the
  * tests, or make further values fresh, because a service may refuse a duplicate without a constraint.
  */
 export function formsOf(exchange: Exchange, context: Context): Forms {
@@ -83,6 +83,7 @@ export function formsOf(exchange: Exchange, context: Context): Forms {
   const likeliest = form(fresh);
   const others = [
     form((value, key) => links.get(value) ?? fresh(value, key), linkedUrl),
+    form((value, key) => (fresh(value, key) === value ? value : freshForm(String(value), '{uniqueWord}'))),
     form((value) => value),
     ...stored.slice(0, MAX_FRESH_FIELDS).map((value) => fresher([value])),
     fresher(stored),

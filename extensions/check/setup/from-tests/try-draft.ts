@@ -97,7 +97,7 @@ function causeOf({ hasOtherCredentials, before }: Route, { status, body, error =
   const lost = filled.filter(([, { schema }]) => schema === '').map(([node]) => node);
   if (lost.length > 0) return `${seen} The tests had data in ${lost.join(' and ')}, which the system lacks.`;
   return filled.length > 0
-    ? `${seen} It may need rows that the system does not begin with.`
+    ? seen
     : `${seen} It may need data that the tests have put into SQLite, a file or memory, which the system lacks.`;
 }
 

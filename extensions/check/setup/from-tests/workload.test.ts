@@ -74,6 +74,22 @@ it('names a created row by a placeholder, even where the tests have inserted the
   ]);
 });
 
+it('takes the id that is named after its collection, and not that of another row', () => {
+  const created = recorded('POST /orders', { returns: { order: { user_id: 1, order_id: 1 } } });
+  expect(requestsOf(created, recorded('DELETE /orders/1'))?.[1]?.url).toBe('/orders/{orders.order.order_id}');
+});
+
+it('takes any value for an id if the tests have inserted a row with it', () => {
+  const before = stateWith({ id: 'user-123', user_name: 'me' });
+  const created = recorded('POST /users', { returns: { id: 'user-k7Qx' } });
+  const reads = ['user-123', 'me'].map((name) => recorded(`GET /users/${name}`, { before }));
+  expect(requestsOf(created, ...reads)?.map(({ url }) => url)).toEqual([
+    '/users',
+    '/users/{users.id}',
+    '/users/me',
+  ]);
+});
+
 it('makes new values of unique columns fresh, and keeps those that refer to a row', () => {
   const json = { userName: 'bob', mail: 'bob@a.example', code: 'tea', title: 'a' };
   const headers = { 'idempotency-key': 'k1' };
@@ -181,6 +197,9 @@ it.each([
     recorded('POST /login', { json, before: {} }),
   ]);
   expect(found?.drafts[0].routes[1]?.forms.map((form) => form.json)).toEqual(
-    ['{unique}@a.example', linked, 'ann@a.example'].map((email) => ({ ...json, email })),
+    ['{unique}@a.example', linked, '{uniqueWord}@a.example', 'ann@a.example'].map((email) => ({
+      ...json,
+      email,
+    })),
   );
 });

@@ -30,7 +30,7 @@ function roleOf(body: unknown): Kind['role'] {
   if (!isFetch(body)) return 'creates';
   const target = formatTarget(body) ?? '';
   if (/^(?:GET|HEAD) /i.test(target)) return 'reads';
-  return /^DELETE /i.test(target) || fieldsNeededBy(body).some((field) => field !== UNIQUE)
+  return /^DELETE /i.test(target) || fieldsNeededBy(body).some((field) => !UNIQUE.includes(field))
     ? 'refers'
     : 'creates';
 }

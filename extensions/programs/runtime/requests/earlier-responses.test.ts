@@ -127,3 +127,12 @@ describe('the placeholders of a request', () => {
     expect(fieldsNeededBy({ url: '/', body: '{id}', json: { a: ['{x}', '{ y }', '{1}'] } })).toEqual(['x']);
   });
 });
+
+it('fills {uniqueWord} with letters that differ for each request and node', () => {
+  const words = ['c1', 'c11'].flatMap((node) => {
+    const responses = new EarlierResponses(new Map(), node);
+    return Array.from({ length: 12 }, () => responses.fill({ url: '{uniqueWord}' }).url);
+  });
+  expect(new Set(words).size).toBe(24);
+  expect(words.join('')).toMatch(/^[a-z]+$/);
+});
