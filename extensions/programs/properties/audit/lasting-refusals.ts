@@ -23,7 +23,7 @@ const MIN_LASTING = 3;
 const NEVER_ARRIVED = [NOT_MADE, 'ECONNREFUSED', 'EHOSTUNREACH', 'ENOTFOUND'];
 
 /** It uses up a value of `{unique}` as a lost request has, and reaches no server. */
-const TO_NOWHERE = { url: `about:{${UNIQUE}}` };
+const TO_NOWHERE = { url: 'about:{unique}' };
 
 /**
  * `answersInTheEnd` accepts every status below 500, even one that has replaced a success for good after a fault. This audit
@@ -48,7 +48,7 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
       refusal: failureName(operation),
       faultsEndAt: Infinity,
       isUncertain: true,
-      ...(http && fieldsNeededBy(http).includes(UNIQUE) && { substitute: TO_NOWHERE }),
+      ...(http && UNIQUE.some((field) => fieldsNeededBy(http).includes(field)) && { substitute: TO_NOWHERE }),
     };
     exchanges.push(exchange);
     return () => {
