@@ -4,6 +4,7 @@ import type { Debugger } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload, SourceMapping } from 'node:module';
 import { dirname, resolve } from 'node:path';
+import { unescape } from 'node:querystring';
 import { fileURLToPath } from 'node:url';
 
 /** A position in the code that runs, as a stack trace shows it. Lines and columns count from 1. */
@@ -119,7 +120,9 @@ function throughMap(mapFile: string, text: string): Mapper {
   const payload = JSON.parse(text) as Partial<SourceMapPayload>;
   const map = new SourceMap(payload as SourceMapPayload);
   const fileOf = (source: string): string =>
-    source.startsWith('file:') ? pathOf(source) : resolve(dirname(mapFile), payload.sourceRoot ?? '', source);
+    source.startsWith('file:')
+      ? pathOf(source)
+      : resolve(dirname(mapFile), payload.sourceRoot ?? '', unescape(source));
   const lineAt: Mapper['lineAt'] = ({ line, column }) => {
     const entry: Partial<SourceMapping> = map.findEntry(line - 1, column - 1);
     const { generatedLine, originalSource: source, originalLine } = entry;
