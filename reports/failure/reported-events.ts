@@ -3,6 +3,7 @@ import { DuplicateDetector } from './duplicates.ts';
 import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
+import { isRecord } from '../../sim/primitives/values/is-record.ts';
 
 interface StateTransition {
   readonly before: unknown;
@@ -185,8 +186,4 @@ function rowsByKey(items: readonly unknown[]): ReadonlyMap<string, Readonly<Reco
 
 function brief(text: string): string {
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

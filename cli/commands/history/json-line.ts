@@ -1,10 +1,10 @@
 import { findJsonSyntaxError } from '../../../sim/runs/trace/json-syntax.ts';
-import { isRecord } from '../../../sim/runs/trace/line-reader.ts';
 import type { Excerpt } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine, formatValue } from './history-line.ts';
 import { expectShallow } from './nesting.ts';
+import { isRecord } from '../../../sim/primitives/values/is-record.ts';
 
 const JSON_NOTATION: Notation = {
   name: (field) => `"${field}"`,

@@ -6,6 +6,7 @@ import type { YieldNow } from '../../host/slices.ts';
 import { runUntil, withObservedSteps } from '../taken-steps.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { RETENTION, thinSteps } from './thin-steps.ts';
+import { isRecord } from '../../../sim/primitives/values/is-record.ts';
 
 /** An effect of a step. */
 export type LoggedEffect =
@@ -177,8 +178,4 @@ function changedParts(before: unknown, after: unknown, depth = CHANGE_DEPTH): st
     if (before[key] !== after[key]) parts += `${key}(${changedParts(before[key], after[key], depth - 1)})`;
   // The keys of a map are data, such as the ids of jobs.
   return parts.replace(/\d+/g, '');
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,3 +1,5 @@
+import { isRecord } from '../../../sim/primitives/values/is-record.ts';
+
 /** The keys that lead to a value in nested records. */
 export type SettingPath = readonly string[];
 
@@ -38,8 +40,4 @@ function setAtPath(record: unknown, [key, ...rest]: SettingPath, value: unknown)
   if (!gone) return { ...before, [key]: after };
   const { [key]: _gone, ...others } = before;
   return others;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -4,6 +4,7 @@ import { validateBounds } from './run-input-bounds.ts';
 import { withCurrentIds } from '../../../sim/checks/property/property-selection.ts';
 import type { PropertyNames } from '../../../sim/checks/property/property-selection.ts';
 import { migrateRun } from './migrate-run.ts';
+import { isRecord } from '../../../sim/primitives/values/is-record.ts';
 
 /** The input of a cluster's run, with the selected properties. */
 export interface RunInput {
@@ -62,10 +63,6 @@ function isConfiguration(value: unknown): value is TraceConfiguration {
   return (
     RECORDS.every((name) => isRecord(generated[name])) && (properties === undefined || areTexts(properties))
   );
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function areTexts(value: unknown): boolean {

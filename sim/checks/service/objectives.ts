@@ -11,6 +11,7 @@ import {
 } from './measure-objectives.ts';
 import type { LimitedStatistic, MeasureObjectives } from './measure-objectives.ts';
 import type { MeasureLimits } from '../property/measure.ts';
+import { isRecord } from '../../primitives/values/is-record.ts';
 
 /** Service-level objectives. An omitted one is not checked. */
 export interface Objectives {
@@ -199,10 +200,6 @@ function limitOf(
   if (statistic === 'share') return [shareOf(value), SHARE_EXPECTED];
   if (isTime(measure, statistic)) return [durationOf(value, 0), 'a duration such as 200ms, 10s or 1m30s'];
   return [typeof value === 'number' && Number.isFinite(value) ? value : null, 'a number'];
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Parses a percentage, or a number from 0 to 1. Returns null for any other value. */

@@ -1,4 +1,5 @@
 import { TraceError } from './trace-error.ts';
+import { isRecord } from '../../primitives/values/is-record.ts';
 
 /**
  * Reads and validates the fields of one line of a trace. An invalid field throws a {@link TraceError} with
@@ -45,11 +46,6 @@ export class LineReader {
     const found = this.has(name) ? JSON.stringify(this.fields[name]) : 'no such field';
     throw new TraceError(this.number, Math.max(at, 0) + 1, `"${name}" to be ${expected}`, shorten(found));
   }
-}
-
-/** Whether a value is an object other than an array. */
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function shorten(text: string | undefined): string {

@@ -1,6 +1,5 @@
 import type { FaultPlan, SkippedItem } from '../../primitives/plan/fault-plan.ts';
 import type { Measure } from '../../checks/property/measure.ts';
-import { isRecord } from './line-reader.ts';
 import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';
 import type { FailureRate, TraceFooter, TraceHeader } from './trace-format.ts';
@@ -8,6 +7,7 @@ import { validateAccept } from '../../checks/property/accepted-failure.ts';
 import type { AcceptedFailure } from '../../checks/property/accepted-failure.ts';
 import type { Violation } from '../../checks/property/violation.ts';
 import type { Obligations } from '../../checks/property/obligations.ts';
+import { isRecord } from '../../primitives/values/is-record.ts';
 
 /** The fields of the two kinds of measure: a summary and a share. */
 const MEASURE_FIELDS = [

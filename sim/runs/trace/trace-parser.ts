@@ -6,9 +6,10 @@ import { fromPortable, isPlainText } from '../../primitives/values/portable-json
 import type { Json } from '../../primitives/values/portable-json.ts';
 import { TraceError } from './trace-error.ts';
 import type { Trace, TraceText } from './trace-format.ts';
-import { LineReader, isRecord } from './line-reader.ts';
+import { LineReader } from './line-reader.ts';
 import { readFooter, readHeader } from './trace-frame.ts';
 import { digestOfLine, traceLine } from '../../primitives/values/trace-line.ts';
+import { isRecord } from '../../primitives/values/is-record.ts';
 
 /**
  * Parses a trace. It does not check the events against the code; {@link replayTrace} does that.

@@ -1,4 +1,5 @@
 import type { DescriptionNode } from './description.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 /** The keywords of a schema, which may come from several layers of references. */
 interface Schema extends Pick<DescriptionNode, 'at'> {
@@ -200,9 +201,4 @@ function typeOf(schema: Schema): string {
   const types = [type.value].flat().map(String);
   if (!types.every((each) => TYPES.includes(each))) throw type.expectedError(`one of ${TYPES.join(', ')}`);
   return types.find((each) => each !== 'null') ?? 'null';
-}
-
-/** Whether a JSON value is an object other than an array. */
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

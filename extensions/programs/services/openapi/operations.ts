@@ -7,11 +7,12 @@ import { Router } from '../routes.ts';
 import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { OpenApiDescription } from './description.ts';
 import type { DescriptionNode } from './description.ts';
-import { exampleOf, isRecord } from './example.ts';
+import { exampleOf } from './example.ts';
 import { asLastPage, withoutNextLink } from './pagination.ts';
 import { requestMismatch } from './request-mismatch.ts';
 import { forgetResources, readResource, writeResource } from './resources.ts';
 import type { MatchingRead, ResourceState } from './resources.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {

@@ -1,4 +1,4 @@
-import { isRecord } from './example.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 /**
  * Matches the names of fields that indicate a further page, after separators are removed and letters

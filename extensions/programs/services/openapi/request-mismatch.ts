@@ -1,7 +1,7 @@
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ServiceRequest } from '../routes.ts';
 import type { DescriptionNode } from './description.ts';
-import { isRecord } from './example.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 /** OpenAPI ignores parameters that describe these headers. */
 const IGNORED_HEADERS = new Set(['accept', 'content-type', 'authorization']);

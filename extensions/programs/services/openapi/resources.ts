@@ -3,7 +3,7 @@ import { unescape } from 'node:querystring';
 import { isDeepStrictEqual } from 'node:util';
 import { UnknownResponse } from '../not-simulated.ts';
 import type { ServiceRequest } from '../routes.ts';
-import { isRecord } from './example.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 /*
  * An OpenAPI file does not say what a write changes. But if a write responds with the schema of a read, its

@@ -6,6 +6,7 @@ import type { GeneratedRun } from '../generated-run.ts';
 import { ENVIRONMENT_FEATURES } from './environment-features.ts';
 import type { Feature, FeatureContext, NodeCounts } from './feature.ts';
 import { SETTING_FEATURES } from './setting-features.ts';
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 
 const FEATURES: Readonly<Record<FeatureName, Feature>> = { ...SETTING_FEATURES, ...ENVIRONMENT_FEATURES };
 
@@ -67,14 +68,10 @@ function offeredBy({ chaos }: Scenario): readonly FeatureName[] {
 /** Returns `stated` with the keys that only `defaults` has, at any depth. A list or a range is one value. */
 function withDefaults<Value>(stated: Value, defaults: unknown): Value {
   if (stated === undefined) return defaults as Value;
-  if (!isSection(stated) || !isSection(defaults)) return stated;
+  if (!isRecord(stated) || !isRecord(defaults)) return stated;
   const keys = Object.keys(defaults).sort();
   return {
     ...stated,
     ...Object.fromEntries(keys.map((key) => [key, withDefaults(stated[key], defaults[key])])),
   };
-}
-
-function isSection(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
