@@ -9,9 +9,9 @@ import type {
   Claim,
   RunResult,
   SystemInput,
-  TimedFault,
   WorldProfile,
 } from '../../sim/index.ts';
+import { isOperation } from '../../sim/primitives/plan/omitted-faults.ts';
 import { drawingSeed } from '../environment-overrides.ts';
 import { gap } from '../../sim/checks/property/claim.ts';
 import { arbitraryDoubts, spanDoubts } from '../plan/arbitrary-doubts.ts';
@@ -158,15 +158,10 @@ function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): System
       plan === undefined
         ? { ...input.plan, faults: faultsForOrder(input, profile?.network?.order) }
         : {
-            faults: sortByTime([...input.plan.faults.filter(isOperation), ...faults]),
+            faults: sortByTime([...input.plan.faults.filter(({ fault }) => isOperation(fault)), ...faults]),
             requests: sortByTime([...input.plan.requests, ...requests]),
           },
   };
-}
-
-/** Whether an item of a plan starts a node or deploys a version, which the system needs under any faults. */
-function isOperation({ fault }: TimedFault): boolean {
-  return fault.kind === 'start' || (fault.kind === 'restart' && fault.version !== undefined);
 }
 
 function expectKnown(value: unknown, known: readonly string[], name: string): void {

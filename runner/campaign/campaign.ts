@@ -190,9 +190,7 @@ async function executeCampaign(
       if (isOwn && run.seed === (shard?.from ?? from)) sample = sampleOf(run);
     },
     saveIfDue: () => record.saveIfDue(tally, elapsed(), extraFields()),
-    close: () => {
-      record.close(tally, elapsed(), extraFields());
-    },
+    close: () => record.close(tally, elapsed(), extraFields()),
   });
   let summary: CampaignSummary | undefined;
   try {

@@ -258,13 +258,7 @@ async function contextOf(
   if (violation === null) return null;
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const { nodeStates, analysis, stacks } = await guarded(file, () =>
-    prepared.trace(
-      null,
-      (event) => {
-        timeline.add(event);
-      },
-      yieldNow,
-    ),
+    prepared.trace(null, (event) => timeline.add(event), yieldNow),
   );
   const context = timeline.context(violation, nodeStates, analysis);
   return guarded(file, () =>

@@ -149,9 +149,7 @@ export async function writeShrunk(
     scenario: prepared.scenario,
     seed,
     rerun,
-  }).finally(() => {
-    progress.end();
-  });
+  }).finally(() => progress.end());
   const chain = context?.chain ?? [];
   return {
     ...found,

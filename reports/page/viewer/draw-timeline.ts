@@ -63,9 +63,7 @@ export function drawTimeline(context: CanvasRenderingContext2D, drawing: Timelin
   const isDense = last - first > MAX_ARROWS;
   if (isDense) drawActivity(context, drawing, first, last);
   else drawMessages(context, drawing, first, last);
-  run.nodes.forEach((_, node) => {
-    drawLane(context, drawing, node);
-  });
+  run.nodes.forEach((_, node) => drawLane(context, drawing, node));
   if (!isDense) drawLosses(context, drawing, first, last);
   drawViolation(context, drawing);
   drawSelection(context, drawing);

@@ -188,9 +188,7 @@ export function Timeline({
             const event = dragged.current > DRAG ? null : pointed(clicked);
             if (event !== null) select(event);
           }}
-          onDblClick={({ offsetX }) => {
-            setWindow(zoomWindow(run, window, ZOOM, timeAt(offsetX)));
-          }}
+          onDblClick={({ offsetX }) => setWindow(zoomWindow(run, window, ZOOM, timeAt(offsetX)))}
         />
         <Marks run={run} lanes={lanes} window={window} width={width} select={select} />
         <FaultLabels run={run} lanes={lanes} window={window} width={width} select={select} />

@@ -27,9 +27,7 @@ export async function runsByThreads(
     jobs === 1 || host.startThreads === null
       ? singleThreadPool(setup, host, backend, interrupt)
       : await campaignThreads(jobs, setup, host.startThreads);
-  interrupt.onPress(() => {
-    pool.stop();
-  });
+  interrupt.onPress(() => pool.stop());
   const slowest = new SlowestSeeds();
   /** The first failure, if its report is brief because a shrunk run is expected to take its place in the summary. */
   let postponed: CompletedRun | undefined;

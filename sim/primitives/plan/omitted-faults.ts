@@ -13,7 +13,7 @@ export interface LaterRestarts {
 }
 
 /** Whether a fault is a step of the system's operation, and no failure: a start, or a change of version. */
-function isOperation(fault: Fault): boolean {
+export function isOperation(fault: Fault): boolean {
   return fault.kind === 'start' || (fault.kind === 'restart' && fault.version !== undefined);
 }
 

@@ -53,7 +53,8 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
       };
       return { header, events, footer: readFooter(reader), headerDigest, ...(malformed && { malformed }) };
     }
-    const kind = kindOf(reader);
+    for (const name of ['n', 't']) reader.count(name);
+    const kind = reader.text('e');
     malformed ??= errorInFields(reader, kind);
   }
   const expected = 'another event, or the footer with the verdict';
@@ -63,13 +64,6 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
 function linesOf(text: string): TraceText {
   const lines = text.split('\n');
   return { lineCount: lines.length, line: (index) => lines[index] ?? '' };
-}
-
-/** Checks the fields that every event has, and returns its kind. */
-function kindOf(reader: LineReader): string {
-  reader.count('n');
-  reader.count('t');
-  return reader.text('e');
 }
 
 /** The fields without which an event of each kind cannot be shown. `fault` is an object, and the others are strings. */

@@ -1,3 +1,4 @@
+import { isRecord } from '../../../../sim/primitives/values/is-record.ts';
 import type { MockAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
 import type { Row, Store, TableView } from './store.ts';
@@ -38,8 +39,4 @@ function rowsOf(field: unknown): readonly Row[] {
   if (Array.isArray(field)) return field.map(asRow);
   if (isRecord(field)) return Object.entries(field).map(([key, value]) => ({ key, ...asRow(value) }));
   return [{ key: '', value: field }];
-}
-
-function isRecord(value: unknown): value is Row {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
