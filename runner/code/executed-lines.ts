@@ -1,6 +1,6 @@
-import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
-import type { NamedOutbox } from '../../sim/primitives/process/process.ts';
-import { nameOfPayload, payloadAction } from './payload-name.ts';
+import type { Subsystem } from '../../sim/index.ts';
+import { actionOf, isEffectOf, loggingOutbox } from './logged-effect.ts';
+import type { LoggedEffect } from './logged-effect.ts';
 import { valueAt, withWatchedReads } from '../../sim/primitives/values/watched-reads.ts';
 import type { SourceLine, SourceOf } from './source-lines.ts';
 import type { TakenStep } from './taken-steps.ts';
@@ -96,27 +96,13 @@ function repeatStep(
   subsystem?: Subsystem,
 ): { readonly effects: readonly Effect[]; readonly after: unknown } {
   const effects: Effect[] = [];
-  const add = (action: string, isInSubsystem = true): void => {
-    effects.push({ action, isInSubsystem, lines: locator.ofCallers(add, MAX_FRAMES) });
-  };
-  const addPayload = (verb: string, payload: unknown): void => {
-    add(payloadAction(verb, nameOfPayload(payload)), subsystem?.includes(payload));
-  };
-  const addTimer = (verb: string, timer: number | string): void => {
-    const name = typeof timer === 'string' ? timer : String(step.timers[timer]);
-    add(`${verb} timer ${name}`, subsystem?.timers.includes(name));
-  };
-  const out: NamedOutbox<ProcessTypes> = {
-    send: (_to, message) => addPayload('sends', message),
-    respond: (_request, body) => add('responds', subsystem?.includes(body)),
-    note: (note) => addPayload('logs', note),
-    save: () => add('saves'),
-    halt: () => add('halts'),
-    setTimer: (timer) => addTimer('sets', timer),
-    clearTimer: (timer) => addTimer('clears', timer),
+  const add = (effect: LoggedEffect): void => {
+    // A save and a halt belong to every subsystem.
+    const isInSubsystem = effect.name === '' || isEffectOf(subsystem, effect);
+    effects.push({ action: actionOf(effect), isInSubsystem, lines: locator.ofCallers(add, MAX_FRAMES) });
   };
   try {
-    return { effects, after: step.repeat(state, input, out) };
+    return { effects, after: step.repeat(state, input, loggingOutbox(step.timers, add)) };
   } catch (error) {
     const lines = error instanceof Error ? locator.ofError(error) : [];
     return { effects: [...effects, { action: 'throws', isInSubsystem: true, lines }], after: state };

@@ -10,8 +10,3 @@ export function nameOfPayload(payload: unknown): string {
   const word = typeof payload === 'object' && payload !== null && 'type' in payload ? payload.type : payload;
   return typeof word === 'string' && /^[a-z][a-z_-]{0,30}$/i.test(word) ? word : UNNAMED;
 }
-
-/** Describes the sending or logging of a payload with this name: `sends vote`. */
-export function payloadAction(verb: string, name: string): string {
-  return `${verb} ${name === UNNAMED ? 'a message' : name}`;
-}

@@ -13,7 +13,8 @@ export interface TakenStep {
   /** The state before the step, or the disk at a start. */
   readonly state: unknown;
   readonly input: unknown;
-  repeat(state: unknown, input: unknown, out: NamedOutbox<ProcessTypes>): unknown;
+  /** `delay` is added to the node's clock. */
+  repeat(state: unknown, input: unknown, out: NamedOutbox<ProcessTypes>, delay?: number): unknown;
 }
 
 /** The steps that a rerun has collected. */
@@ -77,8 +78,8 @@ export function withObservedSteps(
         return observe(step, 'start', out, (to) => repeat(disk, null, to));
       },
       step(state, input, now, out) {
-        const repeat = (from: unknown, read: typeof input, to: typeof out): unknown =>
-          process.step(from, read, now, to);
+        const repeat = (from: unknown, read: typeof input, to: typeof out, delay = 0): unknown =>
+          process.step(from, read, now + delay, to);
         const step = { node, timers, state, input, repeat };
         return observe(step, causeOf(input, timers), out, (to) => repeat(state, input, to));
       },

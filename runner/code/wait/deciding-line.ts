@@ -2,7 +2,7 @@ import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import { locationOf } from '../rank-lines.ts';
 import type { SourceLine } from '../source-lines.ts';
-import { actionsOf } from './step-log.ts';
+import { actionsOf } from '../logged-effect.ts';
 import type { LoggedStep } from './step-log.ts';
 import type { Wait } from './wait.ts';
 
@@ -12,8 +12,7 @@ const MAX_SHARE = 0.08;
 /** The maximum number of kinds of input that are compared. */
 const MAX_CAUSES = 40;
 
-/** A function with one of these names only passes an effect on. */
-const OUTBOX_METHODS: ReadonlySet<string> = new Set(['send', 'respond', 'setTimer', 'clearTimer']);
+const isRead = ({ action }: ExecutedLine): boolean => action.startsWith('reads ');
 
 /** The lines of one step with a kind of input. */
 interface Sample {
@@ -32,9 +31,11 @@ export class DecidingLines {
 
   /** Returns the line that has caused an effect of a step. It skips the wrappers through which all such effects pass. */
   ofEffect(step: LoggedStep, action: string): ExecutedLine | undefined {
-    const frames = this.wait.linesOf(step).filter((line) => line.action === action);
-    // The wrapper of a rare kind of effect is rare too, so only its name tells.
-    const callers = frames.filter(({ inFunction = '' }) => !OUTBOX_METHODS.has(inFunction));
+    const all = this.wait.linesOf(step);
+    const frames = all.filter((line) => line.action === action);
+    // The wrapper of a rare kind of effect is rare too, but it reads neither the state nor the input.
+    const readers = new Set(all.filter(isRead).map(functionOf));
+    const callers = frames.filter((line) => readers.has(functionOf(line)));
     return this.leastCommon(step, callers)[0] ?? frames[0];
   }
 
@@ -47,7 +48,7 @@ export class DecidingLines {
     step: LoggedStep,
     model?: { readonly step: LoggedStep; readonly action: string },
   ): ExecutedLine | undefined {
-    const reads = this.wait.linesOf(step).filter(({ action }) => action.startsWith('reads '));
+    const reads = this.wait.linesOf(step).filter(isRead);
     const lastFirst = this.leastCommon(step, reads);
     const frames =
       model === undefined
@@ -76,15 +77,22 @@ export class DecidingLines {
   }
 }
 
-/** Returns the latest step with the same kind of input as another that has had an effect which that one lacks. */
+/** Returns the latest step with the same kind of input as another that has had an effect which that one lacks, such as the `wanted` one. */
 export function modelFor(
   { steps }: Wait,
   step: LoggedStep,
+  wanted?: string,
 ): { readonly step: LoggedStep; readonly action: string } | undefined {
   const own = actionsOf(step.effects);
   const missingIn = ({ effects }: LoggedStep): string | undefined =>
-    actionsOf(effects).find((action) => !own.includes(action) && /^(?:sends|responds|sets)/.test(action));
-  const model = steps.findLast((each) => each.cause === step.cause && missingIn(each) !== undefined);
+    actionsOf(effects).find(
+      (action) =>
+        !own.includes(action) && action === (wanted ?? action) && /^(?:sends|responds|sets)/.test(action),
+    );
+  const models = steps.filter((each) => each.cause === step.cause && missingIn(each) !== undefined);
+  // One that has done all the rest too has taken the same path.
+  const model =
+    models.findLast(({ effects }) => new Set(actionsOf(effects)).isSupersetOf(new Set(own))) ?? models.at(-1);
   return model && { step: model, action: missingIn(model) ?? '' };
 }
 

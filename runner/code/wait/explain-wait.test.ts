@@ -73,7 +73,7 @@ function deadline(namesRequest: boolean): PropertyFamily<ProcessTypes> {
 }
 
 /** The clues for a ring, by title. Only functions whose names begin with `on` count as code under test. */
-async function cluesOf(ring: Ring, namesRequest: boolean, retention?: Retention) {
+async function cluesOf(ring: Ring, namesRequest: boolean, retention?: Retention, since = REQUEST_AT) {
   const names = Array.from({ length: ring.size + 1 }, (_, node) => `n${node}`);
   const nodes = Object.fromEntries(names.map((name) => [name, nodeOf(ring)]));
   const system = defineSystem({ nodes, properties: [deadline(namesRequest)] });
@@ -91,7 +91,7 @@ async function cluesOf(ring: Ring, namesRequest: boolean, retention?: Retention)
   };
   const linesOf = (step: TakenStep) => executedLines(step, undefined, sourceOf);
   return explainWait(
-    { spec: spec(), violation, subsystem: undefined, linesOf },
+    { spec: spec(), violation: { ...violation, since }, subsystem: undefined, linesOf },
     () => Promise.resolve(),
     retention,
   );
@@ -141,6 +141,22 @@ it('shows the step in which a timer has fired and done nothing, with its functio
     }),
     { seed: 1, numRuns: 4 },
   ));
+
+it('shows the last step of a timer that would have acted at the deadline, but was not set again', async () => {
+  const [first] = await cluesOf(
+    { size: 3, seed: 1, faulty: 1, bug: 'forgets its timer' },
+    false,
+    undefined,
+    4_500 * MILLISECOND,
+  );
+  expect(first?.entries).toMatchObject([
+    {
+      node: 'n1',
+      text: 'beat timer fires, and is not set again; fired at the deadline, it sends heartbeat',
+      line: { inFunction: 'onBeat' },
+    },
+  ]);
+});
 
 it('does not say that a message is not received if the log has dropped steps after the request', async () => {
   const ring = { size: 3, seed: 1, faulty: 2, bug: 'sends it nowhere' } as const;

@@ -5,8 +5,8 @@ import type { YieldNow } from '../../host/slices.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { DecidingLines } from './deciding-line.ts';
+import { dueTimerEntries } from './due-timer.ts';
 import { firstStepEntries } from './first-step.ts';
-import { idleTimerEntries } from './idle-timer.ts';
 import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
 import { logSteps } from './step-log.ts';
@@ -25,8 +25,8 @@ interface MissedWait {
 }
 
 /**
- * Finds the clues to where a wait got stuck: the branches of its request, or else its first step and a timer that did
- * nothing, and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
+ * Finds the clues to where a wait got stuck: the branches of its request, or else the timers that have failed to act and
+ * its first step, and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
  */
 export async function explainWait(
   { spec, violation, subsystem, linesOf }: MissedWait,
@@ -56,11 +56,8 @@ export async function explainWait(
   const exact =
     request === null
       ? [
+          { title: 'Timers that have failed to act', entries: dueTimerEntries(wait, node, lines) },
           { title: 'The step from which the deadline counts', entries: firstStepEntries(wait, lines) },
-          {
-            title: 'A timer that last fired without sending anything or setting a timer',
-            entries: idleTimerEntries(wait, node, lines),
-          },
         ]
       : [
           {

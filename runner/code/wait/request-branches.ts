@@ -1,10 +1,11 @@
 import type { WaitEntry } from '../../../reports/index.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import { UNNAMED } from '../payload-name.ts';
+import { actionOf } from '../logged-effect.ts';
+import type { LoggedEffect } from '../logged-effect.ts';
 import { modelFor } from './deciding-line.ts';
 import type { DecidingLines } from './deciding-line.ts';
-import { actionOf } from './step-log.ts';
-import type { LoggedEffect, LoggedStep } from './step-log.ts';
+import type { LoggedStep } from './step-log.ts';
 import { countOf } from './thin-steps.ts';
 import { isInputInScope } from './wait.ts';
 import type { Wait } from './wait.ts';

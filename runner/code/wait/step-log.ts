@@ -1,19 +1,12 @@
 import { SECOND, createWorld } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, RunSpec, TraceEvent, Violation } from '../../../sim/index.ts';
-import type { NamedOutbox } from '../../../sim/primitives/process/process.ts';
-import { nameOfPayload, payloadAction } from '../payload-name.ts';
+import { actionsOf, loggingOutbox } from '../logged-effect.ts';
+import type { LoggedEffect } from '../logged-effect.ts';
 import type { YieldNow } from '../../host/slices.ts';
 import { runUntil, withObservedSteps } from '../taken-steps.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { RETENTION, thinSteps } from './thin-steps.ts';
 import { isRecord } from '../../../sim/primitives/values/is-record.ts';
-
-/** An effect of a step. */
-export type LoggedEffect =
-  | { readonly kind: 'sends'; readonly name: string; readonly to: string; readonly payload: unknown }
-  | { readonly kind: 'responds'; readonly name: string; readonly request: number; readonly payload: unknown }
-  | { readonly kind: 'logs'; readonly name: string; readonly payload: unknown }
-  | { readonly kind: 'sets timer' | 'clears timer' | 'saves' | 'halts'; readonly name: string };
 
 /** A step of a run, with what it has done. */
 export interface LoggedStep extends TakenStep {
@@ -67,7 +60,14 @@ export async function logSteps(
   const system = withObservedSteps(spec.system, (taken, cause, out, perform) => {
     const { view } = world;
     const effects: LoggedEffect[] = [];
-    const after = perform(loggingOutbox(out, taken.timers, (node) => view.name(node), effects));
+    const after = perform(
+      loggingOutbox(
+        taken.timers,
+        (effect) => effects.push(effect),
+        out,
+        (node) => view.name(node),
+      ),
+    );
     const input = taken.input as { readonly kind: string; readonly id: number } | null;
     const step = {
       ...taken,
@@ -116,57 +116,6 @@ export function isRecent(
   { at, n }: LoggedStep,
 ): boolean {
   return request === null ? at >= since - LEAD : n >= request.n;
-}
-
-/** Names an effect as `executedLines` does, such as `sends vote`. */
-export function actionOf({ kind, name }: LoggedEffect): string {
-  if (kind === 'sends' || kind === 'logs') return payloadAction(kind, name);
-  return kind === 'responds' || name === '' ? kind : `${kind} ${name}`;
-}
-
-/** The distinct actions of a step, in their order. */
-export function actionsOf(effects: readonly LoggedEffect[]): readonly string[] {
-  return [...new Set(effects.map(actionOf))];
-}
-
-function loggingOutbox(
-  out: NamedOutbox<ProcessTypes>,
-  timers: readonly string[],
-  nameOf: (node: number) => string,
-  effects: LoggedEffect[],
-): NamedOutbox<ProcessTypes> {
-  const timerName = (timer: number | string): string =>
-    typeof timer === 'string' ? timer : String(timers[timer]);
-  return {
-    send(to, payload) {
-      out.send(to, payload);
-      effects.push({ kind: 'sends', name: nameOfPayload(payload), to: nameOf(to), payload });
-    },
-    respond(request, payload) {
-      out.respond(request, payload);
-      effects.push({ kind: 'responds', name: nameOfPayload(payload), request, payload });
-    },
-    note(payload) {
-      out.note(payload);
-      effects.push({ kind: 'logs', name: nameOfPayload(payload), payload });
-    },
-    save(durable) {
-      out.save(durable);
-      effects.push({ kind: 'saves', name: '' });
-    },
-    halt(reason) {
-      out.halt(reason);
-      effects.push({ kind: 'halts', name: '' });
-    },
-    setTimer(timer, min, max) {
-      out.setTimer(timer, min, max);
-      effects.push({ kind: 'sets timer', name: timerName(timer) });
-    },
-    clearTimer(timer) {
-      out.clearTimer(timer);
-      effects.push({ kind: 'clears timer', name: timerName(timer) });
-    },
-  };
 }
 
 /** Names the fields in which two states differ. States share their unchanged parts, so this visits little. */

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import type { ExecutedLine } from '../executed-lines.ts';
+import type { LoggedEffect } from '../logged-effect.ts';
 import { DecidingLines } from './deciding-line.ts';
 import { firstStepEntries } from './first-step.ts';
 import { requestEntries } from './request-branches.ts';
-import type { LoggedEffect, LoggedStep } from './step-log.ts';
+import type { LoggedStep } from './step-log.ts';
 import type { Wait } from './wait.ts';
 
 function stepOf(n: number, node: string, cause: string, effects: readonly LoggedEffect[]): LoggedStep {
@@ -68,7 +69,8 @@ it('locates an omission in the handler of its input, not in the helper that has 
 
 it('locates a rare effect in the caller of its wrapper', () => {
   const step = stepOf(1, 'n0', 'beat timer', [{ kind: 'clears timer', name: 'beat' }]);
-  const frames = ['clearTimer', 'stepDown'].map((name) => lineOf(name, 'clears timer beat'));
+  const frames = ['stopBeating', 'stepDown'].map((name) => lineOf(name, 'clears timer beat'));
+  frames.push(lineOf('stepDown', 'reads term'));
   const line = new DecidingLines(waitOf([step], () => frames)).ofEffect(step, 'clears timer beat');
   expect(line?.inFunction).toBe('stepDown');
 });

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Micros, Subsystem } from '../../../sim/index.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
-import type { LoggedEffect, LoggedStep, StepLog } from './step-log.ts';
+import { isEffectOf } from '../logged-effect.ts';
+import type { LoggedStep, StepLog } from './step-log.ts';
 
 /** A wait that has ended in a violation, with all that its clues are made from. */
 export interface Wait extends StepLog {
@@ -21,12 +22,6 @@ export function isInvolved({ nodes }: Wait, node: string): boolean {
   return nodes.length === 0 || nodes.includes(node);
 }
 
-/** Whether an effect belongs to the subsystem of a wait. */
-export function isEffectInScope({ subsystem }: Wait, effect: LoggedEffect): boolean {
-  if (subsystem === undefined) return true;
-  return 'payload' in effect ? subsystem.includes(effect.payload) : subsystem.timers.includes(effect.name);
-}
-
 /** Whether the input of a step belongs to the subsystem of a wait. */
 export function isInputInScope({ subsystem }: Wait, { input, cause }: LoggedStep): boolean {
   if (subsystem === undefined || input === null) return true;
@@ -37,7 +32,8 @@ export function isInputInScope({ subsystem }: Wait, { input, cause }: LoggedStep
 
 /** Whether the input of a step, one of its effects or a field that it has changed belongs to the subsystem of a wait. */
 export function isInScope(wait: Wait, step: LoggedStep): boolean {
-  if (isInputInScope(wait, step) || step.effects.some((effect) => isEffectInScope(wait, effect))) return true;
+  if (isInputInScope(wait, step) || step.effects.some((effect) => isEffectOf(wait.subsystem, effect)))
+    return true;
   const [before, after] = [step.state, step.after].map((state) => wait.subsystem?.state?.(state, String));
   return !isDeepStrictEqual(before, after);
 }
