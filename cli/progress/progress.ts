@@ -1,5 +1,4 @@
 import { SingleBar } from 'cli-progress';
-import type { Options } from 'cli-progress';
 import { formatLeft } from '../../reports/text/time-left.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Progress, WorkDone, WorkPlan } from '../../runner/host/progress.ts';
@@ -36,21 +35,16 @@ export function workProgress(
   request: Pick<ShowOptions, 'quiet'> & Partial<Pick<ShowOptions, 'json'>>,
   host: CommandHost,
 ): Progress {
-  const { stderr, environment } = host;
-  const { stream } = stderr;
+  const stream = barStream(request, host);
   const { total, what } = labels;
   if (request.quiet) return NO_METER;
-  if (!stderr.isTerminal || stream === null || environment['TERM'] === 'dumb')
-    return request.json === false ? lineProgress(host, { ...labels, forMs }) : NO_METER;
-  const bar = new SingleBar(barOptions(stream));
+  if (stream === null) return request.json === false ? lineProgress(host, { ...labels, forMs }) : NO_METER;
+  const bar = progressBar(stream);
   const label = total === null ? what : `${total} ${what}`;
-  bar.start(100, 0, {
-    status: `${label}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`,
-  });
+  bar.show(0, `${label}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`);
   let latest: { readonly work: WorkDone; readonly at: number; readonly endMs: number } | null = null;
-  const show = (work: WorkDone, share: number): void => {
-    bar.update(Math.min(100, share * 100), { status: workStatus(work, share, labels, statusWidth(stream)) });
-  };
+  const show = (work: WorkDone, share: number): void =>
+    bar.show(share, workStatus(work, share, labels, statusWidth(stream)));
   const ticking = setInterval(() => {
     if (latest === null) return;
     const elapsedMs = latest.work.elapsedMs + host.clock() - latest.at;
@@ -60,15 +54,15 @@ export function workProgress(
   let ended = false;
   return {
     update(work) {
+      if (ended) return;
       const share = shareDone({ ...work, total, forMs });
       latest = share > 0 ? { work, at: host.clock(), endMs: work.elapsedMs / share } : null;
       show(work, share);
     },
     end() {
-      if (ended) return;
       ended = true;
       clearInterval(ticking);
-      bar.stop();
+      bar.end();
     },
   };
 }
@@ -77,9 +71,9 @@ export function workProgress(
 const BAR_WIDTH = 24;
 const BAR_SHARE = 1 / 5;
 
-/** Returns the options that all progress bars share. */
-export function barOptions(stream: NodeJS.WritableStream): Options {
-  return {
+/** A progress bar. It appears with the first call of `show`, and again with the first after `end`. */
+export function progressBar(stream: NodeJS.WritableStream) {
+  const bar = new SingleBar({
     stream,
     format: '  {bar} {status}',
     barCompleteChar: '█',
@@ -89,6 +83,13 @@ export function barOptions(stream: NodeJS.WritableStream): Options {
     clearOnComplete: true,
     gracefulExit: false,
     fps: 5,
+  });
+  return {
+    show(share: number, status: string): void {
+      if (bar.isActive) bar.update(Math.min(100, share * 100), { status });
+      else bar.start(100, Math.min(100, share * 100), { status });
+    },
+    end: (): void => bar.stop(),
   };
 }
 

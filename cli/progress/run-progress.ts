@@ -1,4 +1,3 @@
-import { SingleBar } from 'cli-progress';
 import { duration } from '../../sim/format/text/number-format.ts';
 import { fitLine } from '../../reports/text/fitted-line.ts';
 import { formatLeft } from '../../reports/text/time-left.ts';
@@ -7,7 +6,7 @@ import type { Meter } from '../../runner/host/progress.ts';
 import type { RunPosition } from '../../runner/host/slices.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
-import { barOptions, barStream, statusWidth } from './progress.ts';
+import { barStream, progressBar, statusWidth } from './progress.ts';
 
 /** The delay before the bar appears, because most runs end sooner. */
 const SHOW_AFTER_MS = 1_000;
@@ -20,7 +19,7 @@ export function runProgress(
 ): Meter<RunPosition> {
   const stream = barStream(options, host);
   if (stream === null) return NO_METER;
-  let bar: SingleBar | null = null;
+  const bar = progressBar(stream);
   let start = host.clock();
   let before = 0;
   return {
@@ -42,15 +41,9 @@ export function runProgress(
           ],
           statusWidth(stream),
         );
-        if (bar === null) {
-          bar = new SingleBar(barOptions(stream));
-          bar.start(100, share * 100, { status });
-        } else bar.update(Math.min(100, share * 100), { status });
+        bar.show(share, status);
       }
     },
-    end: () => {
-      bar?.stop();
-      bar = null;
-    },
+    end: bar.end,
   };
 }

@@ -1,11 +1,10 @@
-import { SingleBar } from 'cli-progress';
 import { count } from '../../sim/format/text/number-format.ts';
 import { fitLine } from '../../reports/text/fitted-line.ts';
 import { formatLeft } from '../../reports/text/time-left.ts';
 import type { Meter, SearchState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
-import { barOptions, statusWidth } from './progress.ts';
+import { barStream, progressBar, statusWidth } from './progress.ts';
 
 /** The delay before the bar appears, and the interval between lines when there is no terminal. */
 const [SHOW_AFTER_MS, LINE_MS] = [1_000, 30_000];
@@ -14,10 +13,10 @@ const [SHOW_AFTER_MS, LINE_MS] = [1_000, 30_000];
 export function searchProgress(
   forMs: number,
   { quiet, json }: Pick<ShowOptions, 'quiet' | 'json'>,
-  { stderr, environment }: CommandHost,
+  host: CommandHost,
 ): Meter<SearchState> {
-  const stream = stderr.isTerminal && environment['TERM'] !== 'dumb' ? stderr.stream : null;
-  let bar: SingleBar | null = null;
+  const stream = barStream({ quiet }, host);
+  const bar = stream && progressBar(stream);
   let printedAt = 0;
   return {
     update({ states, depth, walks, elapsedMs }) {
@@ -34,10 +33,9 @@ export function searchProgress(
         texts.map((text, rank) => ({ text, rank })),
         stream === null ? Infinity : statusWidth(stream),
       );
-      if (stream === null) return stderr.write(`${status}\n`);
-      if (bar === null) (bar = new SingleBar(barOptions(stream))).start(100, 0, { status });
-      bar.update(Math.min(100, (100 * elapsedMs) / forMs), { status });
+      if (bar === null) host.stderr.write(`${status}\n`);
+      else bar.show(elapsedMs / forMs, status);
     },
-    end: () => bar?.stop(),
+    end: () => bar?.end(),
   };
 }

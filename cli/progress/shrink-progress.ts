@@ -1,4 +1,3 @@
-import { SingleBar } from 'cli-progress';
 import { count, formatCount, moment } from '../../sim/format/text/number-format.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { fitLine } from '../../reports/text/fitted-line.ts';
@@ -6,7 +5,7 @@ import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
-import { barOptions, barStream, statusWidth } from './progress.ts';
+import { barStream, progressBar, statusWidth } from './progress.ts';
 
 /** Returns the progress bar for analysing the shrunk run, measured against its time limit. */
 export function explanationProgress(
@@ -17,16 +16,11 @@ export function explanationProgress(
   const stream = barStream(options, host);
   if (stream === null) return NO_METER;
   const start = host.clock();
-  const bar = new SingleBar(barOptions(stream));
-  bar.start(100, 0, { status: 'explaining the smallest run' });
-  return {
-    update() {
-      bar.update(Math.min(100, ((host.clock() - start) / Math.max(1, maxMs)) * 100));
-    },
-    end() {
-      bar.stop();
-    },
-  };
+  const bar = progressBar(stream);
+  const update = (): void =>
+    bar.show((host.clock() - start) / Math.max(1, maxMs), 'explaining the smallest run');
+  update();
+  return { update, end: bar.end };
 }
 
 /** A run with at most this many faults is small enough to be listed while the search continues. */
@@ -42,13 +36,12 @@ const PREVIEW_AFTER_MS = 3000;
 export function shrinkProgress(options: Pick<ShowOptions, 'quiet'>, host: CommandHost): Meter<ShrinkState> {
   const stream = barStream(options, host);
   if (stream === null) return NO_METER;
-  const bar = new SingleBar(barOptions(stream));
-  bar.start(100, 0, { status: 'shrinking' });
+  const bar = progressBar(stream);
+  bar.show(0, 'shrinking');
   const start = host.clock();
   let isPreviewed = false;
   return {
     update({ best, attempts, share }) {
-      const percent = Math.min(100, share * 100);
       const status = fitLine(
         [
           { text: best === null ? 'shrinking' : `shrunk to ${sizeOf(best)}`, rank: 1 },
@@ -60,15 +53,12 @@ export function shrinkProgress(options: Pick<ShowOptions, 'quiet'>, host: Comman
       const isSmall = best !== null && best.plan.faults.length <= FEW_FAULTS;
       if (isSmall && !isPreviewed && host.clock() - start >= PREVIEW_AFTER_MS) {
         isPreviewed = true;
-        bar.stop();
+        bar.end();
         stream.write(`${previewOf(best).join('\n')}\n\n`);
-        bar.start(100, percent, { status });
       }
-      bar.update(percent, { status });
+      bar.show(share, status);
     },
-    end() {
-      bar.stop();
-    },
+    end: bar.end,
   };
 }
 
