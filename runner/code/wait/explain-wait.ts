@@ -53,11 +53,13 @@ export async function explainWait(
     },
   };
   const lines = new DecidingLines(wait);
+  const timers = request === null ? dueTimerEntries(wait, node, lines) : [];
+  const first = firstStepEntries(wait, lines).filter(({ line }) => timers.every((each) => each.line !== line));
   const exact =
     request === null
       ? [
-          { title: 'Timers that have failed to act', entries: dueTimerEntries(wait, node, lines) },
-          { title: 'The step from which the deadline counts', entries: firstStepEntries(wait, lines) },
+          { title: 'Timers that have failed to act', entries: timers },
+          { title: 'The step from which the deadline counts', entries: first },
         ]
       : [
           {
