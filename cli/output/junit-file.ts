@@ -1,7 +1,7 @@
 import { lstatSync, rmSync } from 'node:fs';
 import type { Stats } from 'node:fs';
 import { resolve } from 'node:path';
-import { suiteWithError, emptySuite } from '../../reports/junit/junit-suite.ts';
+import { COMPLETED, suiteWithError, emptySuite } from '../../reports/junit/junit-suite.ts';
 import { junitDocument } from '../../reports/junit/junit-document.ts';
 import type { JunitSuite } from '../../reports/index.ts';
 import { relativePath } from '../../reports/paths.ts';
@@ -9,7 +9,6 @@ import { ProtectedFiles } from '../../runner/files/protected-files.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost } from '../command-host.ts';
-import { COMPLETED } from '../../reports/junit/junit-suite.ts';
 
 /**
  * The file of `--junit`. It is written as soon as there is a result, and rewritten when there is more, so that an

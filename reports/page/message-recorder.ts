@@ -1,4 +1,5 @@
 import type { Micros, TraceEvent } from '../../sim/index.ts';
+import { nameOfPayload } from '../../sim/primitives/values/payloads.ts';
 import type { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { channelKey } from './page-data.ts';
@@ -26,7 +27,7 @@ export class MessageRecorder {
   add(event: TraceEvent, from: number, to: number, withFields: boolean): number {
     const payload = event['message'] ?? event['body'];
     if (payload === undefined) return 0;
-    const code = this.kinds.numberOf(kindOf(payload)) + 1;
+    const code = this.kinds.numberOf(nameOfPayload(payload)) + 1;
     const key = channelKey(code, from, to);
     const channel = this.channels.getOrInsertComputed(key, () => new StateHistory(this.values));
     const before = channel.changes;
@@ -39,13 +40,4 @@ export class MessageRecorder {
   write(columns: HistoryColumns<ByteWriter>, times: readonly Micros[]): void {
     for (const key of [...this.channels.keys()].sort()) this.channels.get(key)?.write(columns, times);
   }
-}
-
-/** Returns the word in a payload's field `kind` or `type`. */
-function kindOf(payload: unknown): string {
-  const kind: unknown =
-    typeof payload === 'object' && payload !== null
-      ? (Reflect.get(payload, 'kind') ?? Reflect.get(payload, 'type'))
-      : null;
-  return typeof kind === 'string' && /^[a-z][\w -]{0,39}$/i.test(kind) ? kind : 'other';
 }

@@ -90,9 +90,8 @@ function detailLines(text: string): string[] {
 /** Formats as many entries as fit into `maxLines`, and then adds as many of their details as still fit. */
 function fitEntries(entries: readonly Entry[], maxLines = MAX_LINES): string[] {
   const titles = entries.map(({ what }) => wrapHanging(what, SUMMARY_WIDTH));
-  const heightOf = (shown: number): number => {
-    return titles.slice(0, shown).flat().length + (shown < titles.length ? 1 : 0);
-  };
+  const heightOf = (shown: number): number =>
+    titles.slice(0, shown).flat().length + Number(shown < titles.length);
   let shown = titles.length;
   while (heightOf(shown) > maxLines) shown -= 1;
   if (shown === 0 && entries[0] !== undefined) {

@@ -1,6 +1,6 @@
 import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
 import type { NamedOutbox } from '../../sim/primitives/process/process.ts';
-import { UNNAMED, nameOfPayload } from './payload-name.ts';
+import { UNNAMED, nameOfPayload } from '../../sim/primitives/values/payloads.ts';
 
 /** An effect of a step. */
 export type LoggedEffect =

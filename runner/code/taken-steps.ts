@@ -2,7 +2,7 @@ import type { ChainStep } from '../../reports/index.ts';
 import { createWorld, withProcesses } from '../../sim/index.ts';
 import type { Input, Outbox, Process, ProcessTypes, RunSpec, Watch, World } from '../../sim/index.ts';
 import type { NamedOutbox } from '../../sim/primitives/process/process.ts';
-import { nameOfPayload } from './payload-name.ts';
+import { nameOfPayload } from '../../sim/primitives/values/payloads.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 

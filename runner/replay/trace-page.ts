@@ -94,9 +94,8 @@ export async function repeatedRun(
   records: true | 'roles' = true,
 ): Promise<ShownRun | null> {
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
-  const onEvent = (event: TraceEvent): void => timeline.add(event);
   try {
-    const outcome = await prepared.trace(null, onEvent, yieldNow, {
+    const outcome = await prepared.trace(null, (event) => timeline.add(event), yieldNow, {
       records,
       expectsPass: footer.violation === null,
     });

@@ -353,9 +353,7 @@ async function tracedRun(prepared: PreparedRun, execution: Execution, first?: Ru
   const { file, trace, keep } = openTrace(prepared, execution);
   try {
     const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
-    const onEvent = (event: TraceEvent): void => {
-      timeline.add(event);
-    };
+    const onEvent = (event: TraceEvent): void => timeline.add(event);
     const brief = execution.isBrief === true ? (before?.violation ?? undefined) : undefined;
     const outcome = await guarded(execution, () =>
       prepared.trace(file.line, onEvent, execution.yieldNow, {

@@ -1,12 +1,6 @@
 import { TraceWriter } from '../../sim/index.ts';
-import type { ProcessTypes, RunSpec, TraceEvent, TraceHeader, World } from '../../sim/index.ts';
-import type { Outcome } from '../backend/simulation-backend.ts';
-
-/** A finished run: its world, and its outcome. */
-export interface RunMade<T extends ProcessTypes> {
-  readonly world: World<T>;
-  readonly outcome: Outcome;
-}
+import type { ProcessTypes, RunSpec, TraceEvent, TraceHeader } from '../../sim/index.ts';
+import type { FinishedRun } from './run-world.ts';
 
 /** Executes a run, and passes on every event and every line of its trace, header and footer included. */
 export async function runWithTrace<T extends ProcessTypes>(
@@ -14,8 +8,8 @@ export async function runWithTrace<T extends ProcessTypes>(
   header: TraceHeader,
   onLine: ((line: string) => void) | null,
   onEvent: (event: TraceEvent) => void,
-  make: (traced: RunSpec<T>) => Promise<RunMade<T>>,
-): Promise<RunMade<T>> {
+  make: (traced: RunSpec<T>) => Promise<FinishedRun<T>>,
+): Promise<FinishedRun<T>> {
   const writer = onLine && new TraceWriter(header, onLine);
   const finished = await make({
     ...spec,

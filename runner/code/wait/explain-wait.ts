@@ -54,7 +54,9 @@ export async function explainWait(
   };
   const lines = new DecidingLines(wait);
   const timers = request === null ? dueTimerEntries(wait, node, lines) : [];
-  const first = firstStepEntries(wait, lines).filter(({ line }) => timers.every((each) => each.line !== line));
+  const first = firstStepEntries(wait, lines).filter(({ line }) =>
+    timers.every((each) => each.line !== line),
+  );
   const exact =
     request === null
       ? [

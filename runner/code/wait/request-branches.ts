@@ -1,6 +1,6 @@
 import type { WaitEntry } from '../../../reports/index.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
-import { UNNAMED } from '../payload-name.ts';
+import { UNNAMED } from '../../../sim/primitives/values/payloads.ts';
 import { actionOf } from '../logged-effect.ts';
 import type { LoggedEffect } from '../logged-effect.ts';
 import { modelFor } from './deciding-line.ts';

@@ -42,6 +42,17 @@ export function kindOfPayload(payload: unknown): string {
   return typeof payload.kind === 'string' ? payload.kind : 'message';
 }
 
+/** The name of a payload that has no kind. */
+export const UNNAMED = 'message';
+
+/** Names the kind of a message, request, response or note: by its field `kind` or `type`, or by itself if it is one word. */
+export function nameOfPayload(payload: unknown): string {
+  const kind = kindOfPayload(payload);
+  if (kind !== UNNAMED) return kind;
+  const word = typeof payload === 'object' && payload !== null && 'type' in payload ? payload.type : payload;
+  return typeof word === 'string' && /^[a-z][a-z_-]{0,30}$/i.test(word) ? word : UNNAMED;
+}
+
 /** Returns a 32-bit digest of a payload's whole content. It does not depend on the order of keys. */
 export function digestOfPayload(payload: unknown): number {
   return digestOfText(JSON.stringify(toPortable(payload)));
