@@ -71,8 +71,10 @@ export function workProgress(
 const BAR_WIDTH = 24;
 const BAR_SHARE = 1 / 5;
 
+type Bar = Readonly<{ show: (share: number, status: string) => void; end: () => void }>;
+
 /** A progress bar. It appears with the first call of `show`, and again with the first after `end`. */
-export function progressBar(stream: NodeJS.WritableStream) {
+export function progressBar(stream: NodeJS.WritableStream): Bar {
   const bar = new SingleBar({
     stream,
     format: '  {bar} {status}',
@@ -85,11 +87,11 @@ export function progressBar(stream: NodeJS.WritableStream) {
     fps: 5,
   });
   return {
-    show(share: number, status: string): void {
+    show(share, status) {
       if (bar.isActive) bar.update(Math.min(100, share * 100), { status });
       else bar.start(100, Math.min(100, share * 100), { status });
     },
-    end: (): void => bar.stop(),
+    end: () => bar.stop(),
   };
 }
 

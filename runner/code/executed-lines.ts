@@ -60,11 +60,8 @@ export function executedLines(
   const linesOf = (frames: readonly string[]): SourceLine[] =>
     frames.flatMap((frame) => sourceOf(frame) ?? []);
   const locator: Locator = {
-    ofCallers(callee, limit) {
-      const position = positionOfCallers(callee, limit);
-      if (!known.has(position)) known.set(position, linesOf(callersOf(callee, limit)));
-      return known.get(position) ?? [];
-    },
+    ofCallers: (callee, limit) =>
+      known.getOrInsertComputed(positionOfCallers(callee, limit), () => linesOf(callersOf(callee, limit))),
     ofError: (error) => linesOf(framesOf(error)),
   };
   const { effects, after } = repeatStep(step, step, locator, subsystem);

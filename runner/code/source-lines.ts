@@ -34,10 +34,7 @@ export function sourceMapper(stackOf: StackOf, directory: string): SourceOf {
       ...(name !== null && { inFunction: nameInSource(name, path) }),
     };
   };
-  return (frame) => {
-    if (!known.has(frame)) known.set(frame, map(frame));
-    return known.get(frame) ?? null;
-  };
+  return (frame) => known.getOrInsertComputed(frame, map);
 }
 
 /** A bundler appends a number to a name that two files declare. Returns the name as the file has it. */

@@ -50,10 +50,7 @@ export class DecidingLines {
   ): ExecutedLine | undefined {
     const reads = this.wait.linesOf(step).filter(isRead);
     const lastFirst = this.leastCommon(step, reads);
-    const frames =
-      model === undefined
-        ? []
-        : this.wait.linesOf(model.step).filter(({ action }) => action === model.action);
+    const frames = model ? this.wait.linesOf(model.step).filter(({ action }) => action === model.action) : [];
     const [shared] = frames.flatMap((frame) =>
       lastFirst.filter((line) => functionOf(line) === functionOf(frame) && line.line <= frame.line),
     );

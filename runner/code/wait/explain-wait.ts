@@ -47,10 +47,7 @@ export async function explainWait(
     until,
     nodes: [node ?? [], others, subject].flat().filter((name) => names.has(name)),
     subsystem,
-    linesOf(step) {
-      if (!known.has(step)) known.set(step, linesOf(step));
-      return known.get(step) ?? [];
-    },
+    linesOf: (step) => known.getOrInsertComputed(step, linesOf),
   };
   const lines = new DecidingLines(wait);
   const timers = request === null ? dueTimerEntries(wait, node, lines) : [];
