@@ -88,7 +88,7 @@ it.each([
   ["require('fs').writeFileSync('/dev/null', '')", '/dev/null'],
   ["require('fs').readFileSync('/proc/meminfo')", 'the special file /proc/meminfo'],
   ["require('fs').createReadStream(process.execPath)", 'the special file /usr/bin/node'],
-  ['process._fatalException(new Error())', 'process._fatalException'],
+  ['try { process._fatalException(new Error()) } catch {}', 'process._fatalException'],
 ])('refuses %s', async (code, message) => {
   await expect(logsOfApp(code)).rejects.toThrow(message);
 });
