@@ -81,7 +81,8 @@ describe.each(Object.entries(OTHERS))('a result without an entry is %s', (outcom
       }
       texts.push(await Promise.try(run).catch((error: Error) => error.message));
       const output = texts.join('\n').replace(/\n {15}/g, ' ');
-      const sentence = output.split('\n').find((line) => line.includes(says));
+      // A gate's summary also has the title of this test.
+      const sentence = output.split('\n').find((line) => line.includes(says) && !line.includes('and says'));
       expect(sentence, output).toBeDefined();
       recordAs(outcome as ReasonOutcome)(sentence ?? '');
     });
