@@ -364,6 +364,7 @@ export const FAILURES: Record<string, Case> = {
     wrong: reading('key1'),
     right: reading('key2'),
     files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
+    rightFiles: { 'app.mjs': server("if (request.url === '/key2') status = 404") },
     says: 'the status 404 of GET http://app/{key}, which first came after a fault',
   },
   'a call with a programming error': {
