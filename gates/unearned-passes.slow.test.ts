@@ -285,6 +285,16 @@ describe('beside a missing command that the program has handled', () => {
     expect((await campaignOf(killedAt('3'), GIT + forgetful(401))).outcome).toBe('violated');
   });
 
+  it('a start fails that finds the lock of an earlier one', async () => {
+    const app = server('', `${GIT} fs.writeFileSync('lock', '', { flag: 'wx' });`);
+    expect((await campaignOf(killedAt('3'), app)).outcome).toBe('violated');
+  });
+
+  it('a start that always needs the command is never blamed', async () => {
+    const app = server('', `${GIT} spawnSync('git', ['describe']).stdout.trim();`);
+    expect((await campaignOf(killedAt('3'), app)).outcome).toBe('vacuous');
+  });
+
   it("the entry for a crash in the same step accepts no other function's, and that of the crash itself still matches", async () => {
     const crashIn = (name: string, git = "spawnSync('git', ['describe']);") =>
       server(`if (count === 2) setTimeout(() => (function ${name}() { ${git} null.total; })())`, GIT);

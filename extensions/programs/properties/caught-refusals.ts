@@ -68,6 +68,8 @@ export const NOT_SIMULATED = defineExcuse({
 /** Something that a program has lacked, at the event with this number. */
 interface Lack extends Pick<CommandNote, 'isProbe' | 'byPackage'> {
   readonly event: number;
+  /** It is equal for the lacks at the same point of each start of a node. */
+  readonly position: string;
   readonly text: string;
   readonly excuse: Excuse;
 }
@@ -107,7 +109,7 @@ export function unlessLacking(
 
 /**
  * Reports the native addons, commands, Node APIs and system calls that programs have lacked. A program is not blamed for a crash
- * in the same step, or for a failed request that {@link lackBehind} explains. Any other violation gets the lacks as a clue.
+ * in the same step, unless it has survived that point in an earlier start, or for a failed request that {@link lackBehind} explains. Any other violation gets the lacks as a clue.
  */
 export const lacks: PropertyFamily<ProcessTypes> = {
   name: 'lacks',
@@ -116,7 +118,13 @@ export const lacks: PropertyFamily<ProcessTypes> = {
   monitor(view, report) {
     const all: Lack[] = [];
     lacksOfRuns.set(view, all);
+    /** For each node, the events since the start of its program in which it has lacked something. */
+    const stepsOf = new Map<NodeIndex, Set<number>>();
+    // A crash that is not blamed ends the run.
+    const wasSurvived = ({ position, event }: Lack): boolean =>
+      all.some((each) => each.position === position && each.event < event);
     const onNote = (node: NodeIndex, note: unknown): void => {
+      if ((note as { kind?: unknown } | null)?.kind === 'start') stepsOf.delete(node);
       const found = refusalIn(view, node, note);
       if (found === null) return;
       const { text, remedy: hint } = found;
@@ -124,14 +132,18 @@ export const lacks: PropertyFamily<ProcessTypes> = {
       const open = known === undefined ? gapOfLack(view, node, note) : null;
       if (open !== null) for (const each of [found, open]) report.claim?.(each);
       const excuse = known?.excuse ?? { ...NOT_SIMULATED, remedy: `${text}. ${hint} ${TOLERATE_THE_LACK}` };
-      all.push({ ...(note as CommandNote), event: view.events, text, excuse });
+      const steps = stepsOf.getOrInsert(node, new Set()).add(view.events);
+      const position = `${node} ${steps.size} ${text}`;
+      all.push({ ...(note as CommandNote), event: view.events, position, text, excuse });
     };
     const own = (): Lack[] => all.filter(({ byPackage }) => byPackage !== true);
     return {
       onNote,
+      onStop: (node) => void stepsOf.delete(node),
       lackBehind({ id }, { node, notes = [], evidence = [] }) {
         if (node !== null) for (const note of notes) onNote(node, note);
-        if (id === NO_CRASH.id) return own().find(({ event }) => event === view.events)?.excuse ?? null;
+        if (id === NO_CRASH.id)
+          return own().find((lack) => lack.event === view.events && !wasSurvived(lack))?.excuse ?? null;
         if (id !== NO_SERVER_ERRORS && id !== ANSWERS_IN_THE_END) return null;
         const [from = 0, to = from] = evidence.slice(-2);
         return lackBehind(view, id, from, to)?.excuse ?? null;
