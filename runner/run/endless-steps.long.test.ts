@@ -103,3 +103,32 @@ it('the trace has none of the effects of an endless loop', { timeout: 120_000 },
   expect(status).toBe(1);
   expect(statSync(join(cwd, 'reports/out/system-1/trace.jsonl')).size).toBeLessThan(10_000);
 });
+
+it('a missed deadline is reported although a timer would never return if it fired there', () => {
+  const cwd = temporaryProject({
+    'system.mjs': `import { defineSystem } from 'lockstep';
+      const once = {
+        timers: ['retry'],
+        start: (_self, _disk, _incarnation, _now, out) => (out.setTimer(0, 1000, 1000), { isDone: false }),
+        step({ isDone }, _input, _now, out) { while (isDone); out.note({ kind: 'asked' }); return { isDone: true }; },
+      };
+      const late = { node: 0, message: 'It is late.', expected: 'done', seen: 'not done', since: 1e6 };
+      export default defineSystem({ nodes: { a: once }, faults: [], duration: '5s', properties: [{
+        name: 'done',
+        properties: [{ id: 'done', sentence: 'The job is done.', requirements: [], kind: 'eventually' }],
+        monitor: (_view, report) => (report.wakeAt(2e6), { onWake: () => report.violate('done', late) }),
+      }] });`,
+  });
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '0.5' };
+  const argv = [LAUNCHER, 'sim', '--system', './system.mjs', '--seed', '1', '--no-shrink'];
+
+  const { status, stdout } = spawnSync(process.execPath, argv, {
+    cwd,
+    env,
+    timeout: 100_000,
+    killSignal: 'SIGKILL',
+  });
+
+  expect(status).toBe(1);
+  expect(String(stdout)).toContain('It is late.');
+});

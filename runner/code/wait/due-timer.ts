@@ -1,3 +1,4 @@
+import { tick } from '../../../platform/watchdog/heartbeat.ts';
 import { stoppable } from '../../../platform/watchdog/stoppable.ts';
 import type { WaitEntry } from '../../../reports/index.ts';
 import { actionOf, actionsOf } from '../logged-effect.ts';
@@ -9,11 +10,11 @@ import type { Wait } from './wait.ts';
 const MAX_TIMERS = 2;
 
 /**
- * Describes the timers of the accused node, or else of all, that have failed to act, each at the step that has last set it,
+ * Describes the timers of the accused node, or else of all running ones, that have failed to act, each at the step that has last set it,
  * cleared it or let it expire. Such a timer would do something new if it fired at the deadline, or has last fired without any effect.
  */
 export function dueTimerEntries(wait: Wait, accused: string | null, lines: DecidingLines): WaitEntry[] {
-  const steps = wait.steps.filter(({ node }) => node === (accused ?? node));
+  const steps = wait.steps.filter(({ node }) => node === (accused ?? node) && !wait.down.includes(node));
   const entries = [...Map.groupBy(steps, ({ node }) => node).values()].flatMap((own) =>
     (own[0]?.timers ?? []).flatMap((name, timer) => {
       const cause = `${name} timer`;
@@ -49,7 +50,7 @@ function newAction(
     last.repeat(state, read, out, wait.until - last.at);
   // The code may not expect this timer in this state, and loop forever.
   const trial = stoppable(
-    () => wait.linesOf({ ...last, state: last.after, input, repeat }),
+    () => (tick(), wait.linesOf({ ...last, state: last.after, input, repeat })),
     () => true,
     true,
   );

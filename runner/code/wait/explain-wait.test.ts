@@ -21,6 +21,7 @@ interface Ring {
   /** The node that has the bug. */
   readonly faulty: number;
   readonly bug: 'drops the job' | 'sends it nowhere' | 'forgets its timer' | 'ignores its timer';
+  readonly faults?: readonly unknown[];
 }
 
 const REQUEST_AT = 4 * SECOND;
@@ -80,7 +81,7 @@ async function cluesOf(ring: Ring, namesRequest: boolean, retention?: Retention,
   const generated = system.generate(ring.seed);
   const network = { latency: [MILLISECOND, 5 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' } as const;
   const plan = {
-    faults: [{ at: 0, fault: { kind: 'crash', node: names.at(-1) } }],
+    faults: [{ at: 0, fault: { kind: 'crash', node: names.at(-1) } }, ...(ring.faults ?? [])],
     requests: namesRequest ? [{ at: REQUEST_AT, node: 'n0', body: { kind: 'order' } }] : [],
   };
   const spec = () => system.build({ ...generated, profile: { ...generated.profile, network }, plan }, true);
@@ -156,6 +157,13 @@ it('shows the last step of a timer that would have acted at the deadline, but wa
       line: { inFunction: 'onBeat' },
     },
   ]);
+});
+
+it('does not blame the timer of a node that is down at the deadline', async () => {
+  const faults = [{ at: 4_900 * MILLISECOND, fault: { kind: 'crash', node: 'n1' } }];
+  const ring = { size: 3, seed: 1, faulty: 1, bug: 'forgets its timer', faults } as const;
+  const clues = await cluesOf(ring, false, undefined, 4_500 * MILLISECOND);
+  expect(JSON.stringify(clues)).not.toContain('fired at the deadline');
 });
 
 it('does not say that a message is not received if the log has dropped steps after the request', async () => {

@@ -35,6 +35,8 @@ export interface StepLog {
   readonly began: LoggedStep | null;
   /** The event number of the first step after the request that the log has dropped, or Infinity. */
   readonly firstDropped: number;
+  /** The nodes that do not run at the violation. */
+  readonly down: readonly string[];
 }
 
 /** The depth down to which a signature names the changed parts of a state. */
@@ -104,7 +106,9 @@ export async function logSteps(
   };
   const world = createWorld({ ...spec, ...checks, system, trace: { event } });
   await runUntil(world, last, yieldNow);
-  return world.view.events < last ? null : { steps, request, began, firstDropped };
+  const { view } = world;
+  const down = spec.system.nodes.flatMap((_, node) => (view.isUp(node) ? [] : view.name(node)));
+  return view.events < last ? null : { steps, request, began, firstDropped, down };
 }
 
 /** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */

@@ -23,6 +23,7 @@ function waitOf(steps: readonly LoggedStep[], linesOf: Wait['linesOf']): Wait {
     request: null,
     began: null,
     firstDropped: Infinity,
+    down: [],
     since: 0,
     until: 100,
     nodes: [],
