@@ -22,8 +22,8 @@ const MIN_LASTING = 3;
 /** The kinds of failure with which a request has reached no server. */
 const NEVER_ARRIVED = [NOT_MADE, 'ECONNREFUSED', 'EHOSTUNREACH', 'ENOTFOUND'];
 
-/** It uses up a value of `{unique}` as a lost request has, and reaches no server. */
-const TO_NOWHERE = { url: 'about:{unique}' };
+/** Returns a request that uses up the same unique values as a lost one has, and reaches no server. */
+const toNowhere = (fields: readonly string[]) => ({ url: `about:{${fields.join('}{')}}` });
 
 /**
  * `answersInTheEnd` accepts every status below 500, even one that has replaced a success for good after a fault. This audit
@@ -38,6 +38,7 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
     const { request: body, requestedAt: at } = operation;
     const http = isFetch(body) ? body : undefined;
     const isMeantToFail = http?.expectedStatus !== undefined;
+    const unique = UNIQUE.filter((field) => http !== undefined && fieldsNeededBy(http).includes(field));
     const exchange: Exchange = {
       at,
       node: view.name(operation.node),
@@ -48,7 +49,7 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
       refusal: failureName(operation),
       faultsEndAt: Infinity,
       isUncertain: true,
-      ...(http && UNIQUE.some((field) => fieldsNeededBy(http).includes(field)) && { substitute: TO_NOWHERE }),
+      ...(unique.length > 0 && { substitute: toNowhere(unique) }),
     };
     exchanges.push(exchange);
     return () => {

@@ -136,3 +136,11 @@ it('fills {uniqueWord} with letters that differ for each request and node', () =
   expect(new Set(words).size).toBe(24);
   expect(words.join('')).toMatch(/^[a-z]+$/);
 });
+
+it('repeats the last {unique} after a {uniqueWord}', () => {
+  const responses = new EarlierResponses(new Map(), 'ann');
+  const [first, , again] = ['{unique}', '{uniqueWord}', '{lastUnique}'].map(
+    (url) => responses.fill({ url }).url,
+  );
+  expect(again).toBe(first);
+});
