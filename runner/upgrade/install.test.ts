@@ -83,9 +83,10 @@ it.runIf(ON_LINUX)('gives the scripts no address of a real server', async () => 
 
   await installAndBuild(folder, 'v1', {
     PATH: join(folder, 'bin'),
-    ENDING: 'echo $PRIMARY $DATABASE_URL $PGHOST $PGSERVICE $DB_HOST $npm_config_registry >> seen',
+    ENDING: 'echo $PRIMARY $DATABASE_URL $PGHOST $PGSERVICE $DB_HOST $DB_URL $npm_config_registry >> seen',
     PRIMARY: 'postgresql://ann:secret@127.0.0.1/shop?host=/run/postgresql',
     DATABASE_URL: 'libsql://127.0.0.1',
+    DB_URL: 'file:./dev.db',
     PGSERVICE: 'shop',
     PGHOST: '/run/postgresql',
     DB_HOST: '127.0.0.1:5432',
@@ -93,6 +94,6 @@ it.runIf(ON_LINUX)('gives the scripts no address of a real server', async () => 
   });
 
   const host = 'no-server-for-an-old-release.invalid';
-  const line = `postgresql://${host} libsql://${host} ${host} ${host} ${host} http://127.0.0.1:4873/\n`;
+  const line = `postgresql://${host} libsql://${host} ${host} ${host} ${host} file:./dev.db http://127.0.0.1:4873/\n`;
   expect(readFileSync(join(folder, 'seen'), 'utf8')).toBe(line + line);
 });

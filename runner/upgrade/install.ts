@@ -62,7 +62,8 @@ function withoutServers(env: Host['environment']): Host['environment'] {
     // Its name also counts without its value, which may have a scheme or a syntax that is not known.
     const parts = [value, ''].map((text) => serverVariable(name, text, 'postgres')?.part);
     const isAddress = LIBPQ_ADDRESS.test(name) || parts.includes('url') || parts.includes('host');
-    if (value === '' || !isAddress) return [name, env[name]] as const;
+    // A relative path names a file in the release's own copy.
+    if (!isAddress || /^$|^(?:file:)?\.\//.test(value)) return [name, env[name]] as const;
     return [name, `${/^[\w+:]+:\/\//.exec(value)?.[0] ?? ''}${NO_HOST}`] as const;
   });
   return Object.fromEntries(entries);
