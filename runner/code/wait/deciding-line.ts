@@ -33,9 +33,9 @@ export class DecidingLines {
   ofEffect(step: LoggedStep, action: string): ExecutedLine | undefined {
     const all = this.wait.linesOf(step);
     const frames = all.filter((line) => line.action === action);
-    // The wrapper of a rare kind of effect is rare too, but it reads neither the state nor the input.
+    // The wrapper of a rare kind of effect is rare too, but it reads neither the state nor the input. A start has neither.
     const readers = new Set(all.filter(isRead).map(functionOf));
-    const callers = frames.filter((line) => readers.has(functionOf(line)));
+    const callers = frames.filter((line) => step.input === null || readers.has(functionOf(line)));
     return this.leastCommon(step, callers)[0] ?? frames[0];
   }
 
