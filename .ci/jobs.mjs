@@ -38,9 +38,9 @@ const SECONDS = {
   format: 4,
   test: 276,
   'slow tests simulation': 291,
-  'slow tests commands': 700,
-  'slow tests documents': 400,
-  'slow tests programs': 975,
+  'slow tests commands': 756,
+  'slow tests documents': 580,
+  'slow tests programs': 1180,
   package: 134,
   determinism: 191,
   'campaigns 1/2': 197,
@@ -65,13 +65,9 @@ const SECONDS = {
   'last release 1/2': 400,
   'last release 2/2': 400,
   'mixed cluster': 600,
-  'install libraries': 120,
-  'libraries databases 1/4': 800,
-  'libraries databases 2/4': 800,
-  'libraries databases 3/4': 800,
-  'libraries databases 4/4': 800,
-  'libraries others 1/2': 800,
-  'libraries others 2/2': 800,
+  'install libraries': 190,
+  'libraries databases': 202,
+  'libraries others': 501,
   'libraries-servers': 200,
   'live bugs': 3600,
   'application vendure': 200,
@@ -93,18 +89,18 @@ const SECONDS = {
   'long tests manual': 600,
   'install Go for installed': 1,
   'long tests installed': 600,
-  'long tests table': 600,
-  'long tests found': 600,
+  'long tests table': 90,
+  'long tests found': 90,
   'install Go for benchmarks': 1,
   'long tests benchmarks': 600,
   'long tests search': 600,
   'long tests scenarios': 366,
-  'long tests quiet-or-broken': 600,
-  'long tests remedies': 600,
-  'long tests check': 733,
+  'long tests quiet-or-broken': 290,
+  'long tests remedies': 104,
+  'long tests check': 410,
   'long tests in-place': 885,
   'long tests since': 600,
-  'long tests ordinary': 170,
+  'long tests ordinary': 85,
   'install MySQL': 60,
   'tests on MySQL': 120,
   'long tests live': 403,
@@ -381,9 +377,8 @@ export const LONG = [
       },
     ],
   },
-  libraries('libraries-databases-1', 'half of the database packages', 'databases', ['1/4', '2/4']),
-  libraries('libraries-databases-2', 'the other database packages', 'databases', ['3/4', '4/4']),
-  libraries('libraries-others', 'the packages without a database', 'others', ['1/2', '2/2']),
+  libraries('databases', 'the database packages'),
+  libraries('others', 'the packages without a database'),
   {
     ...single(
       'libraries-servers',
@@ -740,27 +735,22 @@ function testFiles(pattern, groups, group) {
 }
 
 /**
- * @param {string} name
- * @param {string} which
  * @param {'databases' | 'others'} kind
- * @param {readonly string[]} parts shards of the programs of this kind
+ * @param {string} which
  * @returns {Job}
  */
-function libraries(name, which, kind, parts) {
+function libraries(kind, which) {
   const install = task(
     'install libraries',
     'node extensions/programs/compatibility/install.mjs build/ci/libraries',
   );
-  const tasks = parts.map((shard) => ({
-    ...task(`libraries ${kind} ${shard}`, `node .ci/libraries.mjs ${kind} ${shard} ${OLDEST_NODE}`),
-    after: [install.name],
-  }));
+  const runs = task(`libraries ${kind}`, `node .ci/libraries.mjs ${kind} ${OLDEST_NODE}`);
   return {
-    name,
+    name: `libraries-${kind}`,
     inputs: PROGRAMS,
     covers: `${which}: 50 seeds each, and five that are the same with Node ${OLDEST_NODE}`,
     ...(kind === 'databases' && { debian: ALL_DATABASES }),
-    tasks: () => [install, ...tasks],
+    tasks: () => [install, { ...runs, after: [install.name] }],
   };
 }
 

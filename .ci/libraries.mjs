@@ -2,15 +2,14 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
-import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `extensions/programs/compatibility/libraries/` on the
+ * `node .ci/libraries.mjs KIND NODE…` runs the programs in `extensions/programs/compatibility/libraries/` on the
  * current Node, where a library must work in every run. The first seeds must have the same hash with each given version.
  * KIND is `databases` for programs that use a database, or `others`.
  * `extensions/programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
  */
-const [kind, shard = '', ...versions] = process.argv.slice(2);
+const [kind, ...versions] = process.argv.slice(2);
 const INSTALLED = 'build/ci/libraries';
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
@@ -28,11 +27,11 @@ const programs = readdirSync(FOLDER).filter((file) => {
 });
 
 const SYSTEM = 'extensions/programs/compatibility/testing/library-system.ts';
-const OUT = `${INSTALLED}/out-${kind}-${shard.replace('/', '-')}`;
+const OUT = `${INSTALLED}/out-${kind}`;
 const OPTIONS = ['--system', SYSTEM, '--jobs', '1', '--no-shrink', '--require-complete', '--out', OUT];
 
 const wrong = [];
-for (const program of shardOf(programs, shard)) {
+for (const program of programs) {
   process.env['LIBRARY'] = `${FOLDER}/${program}`;
   const { status, document, seconds } = sim([...OPTIONS, '--seeds', `1..${SEEDS}`]);
   const others = DEPENDS_ON_NODE.has(program) ? [process.execPath] : versions.map(nodeOf);
