@@ -23,6 +23,19 @@ it('the entry for one lasting refusal does not accept another status', async () 
 });
 
 it.each([
+  ['violated', 'isRestarted'],
+  ['passed', "(fs.appendFileSync('used', 'x'), fs.statSync('used').size > 8)"],
+])('a campaign is %s if only one of two clients is refused for good when %s', async (outcome, condition) => {
+  const parts = `${killedAt('3').replace("node: 'ann', body: {", "node: ['ann', 'bob'][n % 2], body: { headers: { id: String(n % 2) },")},
+    nodes: { ...service.nodes, bob: httpClient() }`;
+  const app = server(
+    `if (request.headers.id === '1' && ${condition}) status = 403`,
+    "const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');",
+  );
+  expect((await campaignOf(parts, app)).outcome).toBe(outcome);
+});
+
+it.each([
   ['gets 409', KILLED_EARLY, 'status = 409'],
   ['is not served by isServed', `${KILLED_EARLY}, isServed: ({ status }) => status < 400`, 'status = 409'],
   ['times out', KILLED_EARLY, 'return'],

@@ -115,7 +115,7 @@ export interface RunFindings {
 
 /** A request to a program, and what has become of it. */
 export interface Exchange extends TimedRequest {
-  /** The groups of requests with which it is compared: its kind, and its URL. */
+  /** The groups of requests with which it is compared: its kind, those of that kind from its client, and its URL. */
   readonly groups: readonly string[];
   /** What it has got in place of a success, such as `the status 401`. Null if it was granted. */
   refusal: string | null;

@@ -36,16 +36,17 @@ export const refusalAudit: Audit = ({ definition: { isServed }, view, claim }) =
   const [periods, time] = [new ProgramFaultPeriods(view), new UndisturbedTime(view)];
   const responses = trackOperations(view, (operation) => {
     const { request: body, requestedAt: at } = operation;
+    const [kind, node] = [kindOf(body), view.name(operation.node)];
     const http = isFetch(body) ? body : undefined;
     const isMeantToFail = http?.expectedStatus !== undefined;
     const unique = UNIQUE.filter((field) => http !== undefined && fieldsNeededBy(http).includes(field));
     const exchange: Exchange = {
       at,
-      node: view.name(operation.node),
+      node,
       body,
       groups: isMeantToFail
         ? []
-        : [...new Set([kindOf(body), ...(http ? [`${methodOf(http)} ${http.url}`] : [])])],
+        : [...new Set([kind, `${kind} of ${node}`, ...(http ? [`${methodOf(http)} ${http.url}`] : [])])],
       refusal: failureName(operation),
       faultsEndAt: Infinity,
       isUncertain: true,
@@ -97,7 +98,7 @@ function refusalOf(operation: Operation, isServed?: (response: unknown) => unkno
   return ok === false || success === false || Boolean(error) ? 'the failure in the body' : null;
 }
 
-/** Returns the refusals with which a kind of request, or one of its URLs, has ended since a fault. */
+/** Returns the refusals with which a kind of request, or one of its clients or URLs, has ended since a fault. */
 function lastingSeries(kind: string, alike: readonly Exchange[], mayEnd: boolean): readonly RefusalSeries[] {
   return [...new Set(alike.flatMap(({ groups }) => groups))].flatMap((group) => {
     const own = alike.filter(({ groups }) => groups.includes(group));
