@@ -26,7 +26,7 @@ export interface ShownFailure {
  * @throws {Error} if the command ends without a verdict
  */
 export async function firstFailure(bug: Bug, shrinks: boolean): Promise<ShownFailure | null> {
-  const shared = await sharedScriptsOf('sim');
+  const shared = await sharedScriptsOf('sim', { mutant: bug.name, patched: bug.sources });
   const out = mkdtempSync(join(tmpdir(), 'lockstep-score-'));
   const file = join(ROOT, 'build', `${basename(out)}.mjs`);
   const scripts = await variantScripts({ file, shared, patched: bug.sources });
