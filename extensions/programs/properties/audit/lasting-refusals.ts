@@ -107,7 +107,7 @@ function lastingSeries(kind: string, alike: readonly Exchange[], mayEnd: boolean
     const row = final.filter((each) => each.refusal === refusal);
     const [first] = row;
     if (refusal === null || first === undefined || first.faultsEndAt < 0) return [];
-    // A URL may not be requested again after a fault. Whether one resource may be lost is up to `confirmedIsKept`.
+    // A client or a URL may have no request after a fault. Whether one resource may be lost is up to `confirmedIsKept`.
     if (group !== kind && (at <= faultsEndAt || refusal === 'the status 404')) return [];
     return row.length < MIN_LASTING
       ? []
