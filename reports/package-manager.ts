@@ -7,6 +7,8 @@ export interface PackageManager {
   readonly name: 'npm' | 'pnpm' | 'yarn' | 'bun';
   /** Arguments that install exactly what the lock file names. */
   readonly install: readonly string[];
+  /** Further arguments with which that installation runs no script. */
+  readonly withoutScripts: readonly string[];
   /** Arguments that build every package of a workspace; absent if it has none. */
   readonly buildAll?: readonly string[];
   /** The command that adds a dependency. */
@@ -25,6 +27,7 @@ const MANAGERS: Readonly<Record<PackageManager['name'], PackageManager>> = {
   npm: {
     name: 'npm',
     install: ['ci', '--include=dev', '--no-audit', '--no-fund'],
+    withoutScripts: ['--ignore-scripts'],
     buildAll: ['run', 'build', '--workspaces', '--if-present'],
     add: 'npm install',
     addDev: 'npm install --save-dev',
@@ -34,6 +37,7 @@ const MANAGERS: Readonly<Record<PackageManager['name'], PackageManager>> = {
   pnpm: {
     name: 'pnpm',
     install: ['install', '--frozen-lockfile'],
+    withoutScripts: ['--ignore-scripts'],
     buildAll: ['--recursive', '--if-present', 'run', 'build'],
     add: 'pnpm add',
     addDev: 'pnpm add -D',
@@ -43,6 +47,7 @@ const MANAGERS: Readonly<Record<PackageManager['name'], PackageManager>> = {
   yarn: {
     name: 'yarn',
     install: ['install', '--frozen-lockfile'],
+    withoutScripts: ['--ignore-scripts'],
     add: 'yarn add',
     addDev: 'yarn add -D',
     exec: 'yarn',
@@ -51,6 +56,7 @@ const MANAGERS: Readonly<Record<PackageManager['name'], PackageManager>> = {
   bun: {
     name: 'bun',
     install: ['install', '--frozen-lockfile'],
+    withoutScripts: ['--ignore-scripts'],
     add: 'bun add',
     addDev: 'bun add -D',
     exec: 'bunx',
@@ -103,7 +109,9 @@ export function packageManagerOf(folder: string): PackageManager {
     (manager.version === undefined
       ? existsSync(join(folder, '.yarnrc.yml'))
       : !manager.version.startsWith('1.'));
-  return isModernYarn ? { ...manager, install: ['install', '--immutable'] } : manager;
+  return isModernYarn
+    ? { ...manager, install: ['install', '--immutable'], withoutScripts: ['--mode=skip-build'] }
+    : manager;
 }
 
 /**

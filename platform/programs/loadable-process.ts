@@ -1,6 +1,7 @@
 import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '../../sim/index.ts';
 import type { CodeMeter } from './code-meter.ts';
 import type { RecordedInputs } from './recorded-inputs.ts';
+import type { OpenScriptView } from './script-view.ts';
 import { isSettling } from '../../sim/index.ts';
 import type { WithAudit } from '../../sim/system/audit/audited-run.ts';
 
@@ -50,8 +51,8 @@ export type FolderOf = (error: Error) => string | undefined;
  * release, or to null if it has none.
  */
 export interface EarlierRelease {
-  /** Returns the path of a program in the earlier release, built and with its dependencies installed. */
-  program(path: string): Promise<string | null>;
+  /** Returns the path of a program in the earlier release, built and with its dependencies installed in a view. */
+  program(path: string, openView: OpenScriptView): Promise<string | null>;
   /** Returns the path of a file or folder as it was committed in the earlier release. */
   files(path: string): Promise<string | null>;
 }

@@ -1,7 +1,10 @@
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { serverVariable } from '../../platform/server-variables.ts';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { delimiter, join, relative, resolve, sep } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { ProgramError } from '../../platform/programs/program-error.ts';
+import type { ScriptView } from '../../platform/programs/script-view.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
 import type { PackageManager } from '../../reports/package-manager.ts';
@@ -10,94 +13,143 @@ import { upgradeError } from './repository.ts';
 /** Lines of a failed command's output that the error shows. */
 const LAST_LINES = 12;
 
-/** RFC 6761 reserves this domain. The name tells the reader of a script's error why it has failed. */
-const NO_HOST = 'no-server-for-an-old-release.invalid';
+/** The scripts that an installation runs for every package, and those that it adds for the project's own. */
+const INSTALL_SCRIPTS = ['preinstall', 'install', 'postinstall'];
+const OWN_SCRIPTS = [...INSTALL_SCRIPTS, 'prepublish', 'preprepare', 'prepare', 'postprepare'];
 
-/** libpq prefers these variables to `PGHOST`. */
-const LIBPQ_ADDRESS = /^PG(?:HOSTADDR|SERVICE)$/;
+/** The folder in which Node is installed. node-gyp downloads Node's headers unless it is told that they are there. */
+const NODE_FOLDER = resolve(process.execPath, '../..');
+
+/** Without these variables, a package manager in a view retries the registry for minutes. */
+const OFFLINE = { npm_config_offline: 'true', pnpm_config_offline: 'true', YARN_ENABLE_NETWORK: '0' };
+
+/** The release that is installed. */
+export interface Installation {
+  /** Its name in messages. */
+  readonly release: string;
+  readonly env: Host['environment'];
+  /** Opens a view in which the release's copy is real. */
+  readonly openView: () => Promise<ScriptView>;
+  /** What the user can do if its scripts cannot run in a view. */
+  readonly remedy: string;
+}
 
 /**
  * Installs the dependencies of a folder if it has a lock file, and runs its script `build`, or else those of its workspaces.
- * `release`: its name in messages.
+ * A script may migrate a database, so all scripts run in a view, and a release without any needs none.
  *
  * @throws {CommandError} with the end of the failed command's output
  */
 export async function installAndBuild(
   folder: string,
-  release: string,
-  env: Host['environment'],
+  { release, env, openView, remedy }: Installation,
 ): Promise<void> {
   const manager = packageManagerOf(folder);
+  // In a view, pnpm cannot link to its usual store, and would begin an empty one.
+  const store = join(folder, '.pnpm-store');
+  const stores = manager.name === 'pnpm' ? { npm_config_store_dir: store, pnpm_config_store_dir: store } : {};
   const execute = async (
+    view: ScriptView | null,
     args: readonly string[],
     failure: string,
     more: Host['environment'] = {},
   ): Promise<void> => {
-    for (const command of commandsOf(manager)) {
-      const result = await run([...command, ...args], folder, { ...withoutServers(env), ...more });
-      if (result === 'succeeded') return;
-      if (result !== 'not found')
-        throw upgradeError(`${failure}: ${manager.name} ${args.slice(0, 2).join(' ')} reports`, result);
-    }
-    throw upgradeError(`${release} needs ${manager.name}, which is not in PATH`);
+    const command = commandOf(manager, env);
+    if (command === undefined) throw upgradeError(`${release} needs ${manager.name}, which is not in PATH`);
+    const all = { ...env, ...stores, ...(view && OFFLINE), ...more };
+    const output = await failureOf(view, [...command, ...args], folder, all);
+    if (output === null) return;
+    throw upgradeError(`${failure}: ${manager.name} ${args.slice(0, 2).join(' ')} reports`, [
+      ...lastLinesOf(output),
+      ...(view === null ? [] : [...(await view.explain(output)), remedy]),
+    ]);
   };
   // With NODE_ENV=production, the build tools would not be installed.
-  if ([...LOCK_FILES.keys()].some((lock) => existsSync(join(folder, lock))))
-    await execute(manager.install, `the dependencies of ${release} cannot be installed`, {
+  const install = (view: ScriptView | null, more: readonly string[]): Promise<void> =>
+    execute(view, [...manager.install, ...more], `the dependencies of ${release} cannot be installed`, {
       NODE_ENV: 'development',
+      ...(existsSync(join(NODE_FOLDER, 'include/node')) && { npm_config_nodedir: NODE_FOLDER }),
     });
-  const { scripts, workspaces } = manifestAt(folder);
-  const isWorkspace = workspaces !== undefined || existsSync(join(folder, 'pnpm-workspace.yaml'));
-  const build =
-    scripts?.['build'] !== undefined ? ['run', 'build'] : isWorkspace ? manager.buildAll : undefined;
-  if (build !== undefined) await execute(build, `${release} cannot be built`);
-}
 
-/**
- * Points the variables that name a server at a host that cannot exist, so that a script which migrates fails instead of
- * changing a real database. They stay set, because tools such as `prisma generate` only require that.
- */
-function withoutServers(env: Host['environment']): Host['environment'] {
-  const entries = Object.entries(env).map(([name, value = '']) => {
-    // Its name also counts without its value, which may have a scheme or a syntax that is not known.
-    const parts = [value, ''].map((text) => serverVariable(name, text, 'postgres')?.part);
-    const isAddress = LIBPQ_ADDRESS.test(name) || parts.includes('url') || parts.includes('host');
-    // A relative path names a file in the release's own copy.
-    if (!isAddress || /^$|^(?:file:)?\.\//.test(value)) return [name, env[name]] as const;
-    return [name, `${/^[\w+:]+:\/\//.exec(value)?.[0] ?? ''}${NO_HOST}`] as const;
+  const isLocked = [...LOCK_FILES.keys()].some((lock) => existsSync(join(folder, lock)));
+  if (isLocked) await install(null, manager.withoutScripts);
+  const scripts = scriptsIn(folder);
+  const installsAgain = isLocked && scripts.hasInstall;
+  const manifest = manifestAt(folder);
+  const isWorkspace = manifest['workspaces'] !== undefined || existsSync(join(folder, 'pnpm-workspace.yaml'));
+  const buildAll = isWorkspace && scripts.hasBuild ? manager.buildAll : undefined;
+  const build = manifest['scripts']?.['build'] === undefined ? buildAll : ['run', 'build'];
+  if (!installsAgain && build === undefined) return;
+
+  const view = await openView().catch((error: unknown) => {
+    if (!(error instanceof ProgramError)) throw error;
+    const [cause = '', ...notes] = error.message.split('\n');
+    throw upgradeError(`${release} has install or build scripts, but ${cause}`, [...notes, remedy]);
   });
-  return Object.fromEntries(entries);
+  try {
+    if (installsAgain) {
+      // The packages are now in the manager's cache. Only a new installation runs all scripts, in their usual order.
+      rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
+      await install(view, []);
+    }
+    if (build !== undefined) await execute(view, build, `${release} cannot be built`);
+  } finally {
+    await view.close();
+  }
 }
 
-/** The ways to start a package manager; the first that exists counts. Corepack provides the version in `packageManager`. */
-function commandsOf({ name, version }: PackageManager): readonly (readonly string[])[] {
-  if (version === undefined || name === 'npm' || name === 'bun') return [[name]];
+/** Finds out whether any package in a folder has a script for its installation, and whether one of its own has a build. */
+function scriptsIn(folder: string): { readonly hasInstall: boolean; readonly hasBuild: boolean } {
+  let [hasInstall, hasBuild] = [false, false];
+  for (const { name, parentPath } of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    // This file implies the script `node-gyp rebuild`.
+    hasInstall ||= name === 'binding.gyp';
+    if (name !== 'package.json') continue;
+    const { scripts } = manifestAt(parentPath);
+    const isOwn = !relative(folder, parentPath).split(sep).includes('node_modules');
+    hasInstall ||= (isOwn ? OWN_SCRIPTS : INSTALL_SCRIPTS).some((each) => scripts?.[each] !== undefined);
+    hasBuild ||= isOwn && scripts?.['build'] !== undefined;
+  }
+  return { hasInstall, hasBuild };
+}
+
+/** Returns the first way to start a package manager that exists. Corepack provides the version in `packageManager`. */
+function commandOf(
+  { name, version }: PackageManager,
+  env: Host['environment'],
+): readonly [string, ...string[]] | undefined {
+  const find = (program: string, ...args: string[]) => {
+    const files = (env['PATH'] ?? '').split(delimiter).map((each) => resolve(each, program));
+    // On Windows, the shell searches.
+    const file = process.platform === 'win32' ? program : files.find((each) => existsSync(each));
+    return file === undefined ? undefined : ([file, ...args] as const);
+  };
+  if (version === undefined || name === 'npm' || name === 'bun') return find(name);
   // pnpm switches to that version by itself, and Yarn 1 refuses a project of a later Yarn.
   return name === 'yarn' && !version.startsWith('1.')
-    ? [['corepack', name], [name]]
-    : [[name], ['corepack', name]];
+    ? (find('corepack', name) ?? find(name))
+    : (find(name) ?? find('corepack', name));
 }
 
-/**
- * Runs a command, and resolves to `succeeded`, to `not found`, or to the last lines of its output if it
- * fails.
- */
-function run(
-  [program = '', ...args]: readonly string[],
+/** Runs a command in a view or on the real machine, and returns its output if it fails, or else null. */
+async function failureOf(
+  view: ScriptView | null,
+  argv: readonly [string, ...string[]],
   cwd: string,
   env: Host['environment'],
-): Promise<'succeeded' | 'not found' | readonly string[]> {
-  return new Promise((resolve) => {
-    // On Windows, package managers are shell scripts. No argument comes from the user.
-    const options = { cwd, env, maxBuffer: Infinity, shell: process.platform === 'win32' };
-    const { stdin } = execFile(program, args, options, (error, stdout, stderr) => {
-      if (error === null) return resolve('succeeded');
-      if (error.code === 'ENOENT') return resolve('not found');
-      const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line.trim() !== '');
-      // npm ends its error with its help.
-      const help = lines.findIndex((line) => line.includes('Clean install a project'));
-      resolve((help < 0 ? lines : lines.slice(0, help)).slice(-LAST_LINES));
-    });
-    stdin?.end();
-  });
+): Promise<string | null> {
+  // On Windows, package managers are shell scripts. No argument comes from the user.
+  const options = { cwd, env, shell: process.platform === 'win32' };
+  const child = view?.spawn(argv, options) ?? spawn(argv[0], argv.slice(1), options);
+  child.stdin?.end();
+  const outputs = [child.stdout, child.stderr].map(async (stream) => stream && text(stream));
+  const [code] = (await once(child, 'close').catch((error: Error) => [error])) as [unknown];
+  return code === 0 ? null : code instanceof Error ? code.message : (await Promise.all(outputs)).join('\n');
+}
+
+function lastLinesOf(output: string): readonly string[] {
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  // npm ends its error with its help.
+  const help = lines.findIndex((line) => line.includes('Clean install a project'));
+  return (help < 0 ? lines : lines.slice(0, help)).slice(-LAST_LINES);
 }

@@ -6,6 +6,7 @@ import { Project } from './testing/project.ts';
 
 let project: Project;
 const pathOf = (file: string): string => join(project.top, file);
+const noView = (): never => expect.unreachable();
 const releaseOf = (ref: string, changes = {}): Promise<Release> =>
   Release.of(
     { ref, host: { ...project.host(), environment: { ...project.environment, ...changes } } },
@@ -44,12 +45,14 @@ it('copies the contents, modes and links of a commit, and nothing else', async (
 
 it("installs a program's package once, and refuses one whose versions are unknown", async () => {
   for (const release of [await releaseOf('v1'), await releaseOf('v1')]) {
-    expect(await release.program(pathOf('api/new.js'))).toBeNull();
-    expect(await release.program(pathOf('../a.js'))).toBeNull();
+    expect(await release.program(pathOf('api/new.js'), noView)).toBeNull();
+    expect(await release.program(pathOf('../a.js'), noView)).toBeNull();
     expect(release.hasProgram).toBe(false);
-    expect(await release.program(pathOf('api/src/main'))).toMatch(/releases\/\w{16}-\w{8}\/api\/src\/main$/);
+    expect(await release.program(pathOf('api/src/main'), noView)).toMatch(
+      /releases\/\w{16}-\w{8}\/api\/src\/main$/,
+    );
     expect(release.hasProgram).toBe(true);
-    await expect(release.program(pathOf('web/a.js'))).rejects.toThrow(
+    await expect(release.program(pathOf('web/a.js'), noView)).rejects.toThrow(
       'no lock file for the dependencies in web/package.json',
     );
   }

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { basename, dirname, isAbsolute, join, posix } from 'node:path';
 import { relativePath } from '../../reports/paths.ts';
 import type { EarlierRelease } from '../../platform/programs/loadable-process.ts';
+import type { OpenScriptView } from '../../platform/programs/script-view.ts';
 import { missing } from '../../sim/primitives/values/missing.ts';
 import { cacheFolder } from '../files/cache-folder.ts';
 import { reasonOf } from '../host/command-error.ts';
@@ -17,6 +18,12 @@ import type { Commit } from './repository.ts';
 export interface UpgradeFrom {
   readonly ref: string;
   readonly host: Pick<Host, 'environment' | 'progress'>;
+}
+
+/** The folder of the repository that is installed and built in a copy, and where its scripts run. */
+interface Build {
+  readonly project: string;
+  readonly openView: OpenScriptView;
 }
 
 const DEPENDENCIES = ['dependencies', 'devDependencies', 'optionalDependencies', 'workspaces'];
@@ -54,10 +61,11 @@ export class Release implements EarlierRelease {
     return commit.id.startsWith(ref) ? commit.id.slice(0, 7) : `${ref} (${commit.id.slice(0, 7)})`;
   }
 
-  async program(file: string): Promise<string | null> {
+  async program(file: string, openView: OpenScriptView): Promise<string | null> {
     const path = this.pathOf(file);
     if (path === null) return null;
-    const found = join(await this.copy(await this.projectOf(path)), path);
+    const project = await this.projectOf(path);
+    const found = join(await this.copy(project === null ? null : { project, openView }), path);
     try {
       // As with `node`, the file extension may be omitted.
       createRequire(found).resolve(found);
@@ -106,18 +114,19 @@ export class Release implements EarlierRelease {
     );
   }
 
-  private copy(project: string | null): Promise<string> {
-    return this.copies.getOrInsertComputed(project, () => this.cached(project));
+  private copy(build: Build | null): Promise<string> {
+    return this.copies.getOrInsertComputed(build?.project ?? null, () => this.cached(build));
   }
 
   /**
    * Returns the cached copy of the release, creating it if necessary. A copy is renamed into place when it is
    * complete, so that concurrent commands never see a partial one.
    */
-  private async cached(project: string | null): Promise<string> {
+  private async cached(build: Build | null): Promise<string> {
     const { environment, progress } = this.host;
     const cache = cacheFolder('releases', environment);
-    const part = project === null ? 'files' : createHash('sha256').update(project).digest('hex').slice(0, 8);
+    const part =
+      build === null ? 'files' : createHash('sha256').update(build.project).digest('hex').slice(0, 8);
     const folder = join(cache, `${this.commit.id.slice(0, 16)}-${part}`);
     if (existsSync(folder)) return realpathSync(folder);
     let unfinished: string;
@@ -130,15 +139,24 @@ export class Release implements EarlierRelease {
       ]);
     }
     try {
-      await extract(this.commit, unfinished, environment);
-      if (project !== null) {
+      // A view keeps its own files beside the copy.
+      const copy = join(unfinished, 'copy');
+      mkdirSync(copy);
+      await extract(this.commit, copy, environment);
+      if (build !== null) {
         progress.warning(`installing ${this.ref} once, in ${folder}`);
-        await installAndBuild(join(unfinished, project), this.ref, environment);
+        await installAndBuild(join(copy, build.project), {
+          release: this.ref,
+          env: environment,
+          openView: () => build.openView(unfinished),
+          remedy: `If its scripts change nothing that is real, you can check out ${this.name} in ${folder}, and install and build it there yourself. Lockstep then uses that folder as it is.`,
+        });
       }
-      renameSync(unfinished, folder);
+      renameSync(copy, folder);
     } catch (error) {
-      rmSync(unfinished, { recursive: true, force: true });
       if (!existsSync(folder)) throw error;
+    } finally {
+      rmSync(unfinished, { recursive: true, force: true });
     }
     return realpathSync(folder);
   }

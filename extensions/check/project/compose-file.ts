@@ -3,8 +3,8 @@ import { basename, dirname, resolve } from 'node:path';
 import { joinPath } from '../../../reports/paths.ts';
 import { expand, readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
-import { PORTS } from '../../../platform/server-variables.ts';
-import type { ServerRole } from '../../../platform/server-variables.ts';
+import { PORTS } from './server-variables.ts';
+import type { ServerRole } from './server-variables.ts';
 import { fieldsOf, listOf, readYamlFile } from './yaml-file.ts';
 
 /** A service of a Compose file. */

@@ -1,6 +1,6 @@
 import { readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
-import { serverVariable } from '../../../platform/server-variables.ts';
+import { serverVariable } from './server-variables.ts';
 import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
 /** The value for a secret that an example file leaves empty. It is long enough for libraries that require 32 characters. */

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { composeFiles, composeServices } from './compose-file.ts';
 import { expand, readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
-import { PORTS, serverVariable } from '../../../platform/server-variables.ts';
-import type { ServerRole, SqlRole } from '../../../platform/server-variables.ts';
+import { PORTS, serverVariable } from './server-variables.ts';
+import type { ServerRole, SqlRole } from './server-variables.ts';
 
 /**
  * Returns the ports on which a project's tests may look for each server: the usual ones, and those in its env

@@ -13,7 +13,7 @@ import type { Gateway, HasTestServer, TestServer } from '../../programs/api/sand
 import { bundleAgent } from '../agent/bundle-agent.ts';
 import type { Variables } from '../project/env-file.ts';
 import { portsOfServers } from '../project/server-ports.ts';
-import type { ServerRole } from '../../../platform/server-variables.ts';
+import type { ServerRole } from '../project/server-variables.ts';
 import { RequestCollector } from './request-collector.ts';
 
 /** Commands must not wait for input, and tools must not look for updates. */

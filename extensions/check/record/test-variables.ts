@@ -1,5 +1,5 @@
 import type { Variables } from '../project/env-file.ts';
-import { serverVariable } from '../../../platform/server-variables.ts';
+import { serverVariable } from '../project/server-variables.ts';
 import { isToolVariable } from '../project/tool-variables.ts';
 
 /** Matches a URL up to the end of its address. */

@@ -1,5 +1,5 @@
 import type { Variables } from '../project/env-file.ts';
-import type { ServerRole } from '../../../platform/server-variables.ts';
+import type { ServerRole } from '../project/server-variables.ts';
 import type { LeftOut } from './from-tests/try-draft.ts';
 import type { Draft, Workload } from './from-tests/workload.ts';
 

@@ -1,6 +1,6 @@
 import { maskText } from '../../../platform/secrets/secrets.ts';
 import type { Variables } from '../project/env-file.ts';
-import type { ServerRole } from '../../../platform/server-variables.ts';
+import type { ServerRole } from '../project/server-variables.ts';
 import { NODE_NAMES } from './guess.ts';
 import type { Guess } from './guess.ts';
 import { LOCAL_ENV_FILE, storedForm } from './secrets.ts';

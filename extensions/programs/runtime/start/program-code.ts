@@ -5,6 +5,7 @@ import type { EarlierRelease, PatchedFiles } from '../../../../platform/programs
 import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
+import { openScriptView } from '../../view/script-view.ts';
 import { pathOf } from '../program-options.ts';
 import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
@@ -91,7 +92,7 @@ async function loadVersions(
       : withSkippedSteps(codeOfFile(pathOf(text, folder)), pathOf(text, folder));
 
   await guardUnexported();
-  const released = (await earlier?.program(path)) ?? null;
+  const released = (await earlier?.program(path, openScriptView)) ?? null;
   if (released === null && earlier !== undefined && next === undefined) return withoutRelease(current(entry));
   if (released === null)
     return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnvFile } from '../../../../../platform/secrets/env-files.ts';
 import type { EarlierRelease } from '../../../../../platform/programs/loadable-process.ts';
+import { openScriptView } from '../../../view/script-view.ts';
 import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { pathOf } from '../../../runtime/program-options.ts';
@@ -69,13 +70,13 @@ export async function resolveMigration(
   if (migrate === undefined) return null;
   if (typeof migrate === 'string' && !isCommand(migrate, folder)) {
     const current = pathOf(migrate, folder);
-    const file = expectFile((await earlier?.program(current)) ?? current);
+    const file = expectFile((await earlier?.program(current, openScriptView)) ?? current);
     return { kind: 'script', file, code: await bundleScript(file) };
   }
   const options = typeof migrate === 'string' ? { command: migrate } : migrate;
   const current =
     options.cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
-  const manifest = await earlier?.program(join(current, 'package.json'));
+  const manifest = await earlier?.program(join(current, 'package.json'), openScriptView);
   const cwd = typeof manifest === 'string' ? dirname(manifest) : current;
   if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new ProgramError('there is no such folder', { file: cwd });
