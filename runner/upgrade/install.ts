@@ -1,13 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { delimiter, join, relative, resolve, sep } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ProgramError } from '../../platform/programs/program-error.ts';
 import type { ScriptView } from '../../platform/programs/script-view.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
 import type { PackageManager } from '../../reports/package-manager.ts';
+import { relativePath } from '../../reports/paths.ts';
 import { upgradeError } from './repository.ts';
 
 /** Lines of a failed command's output that the error shows. */
@@ -106,7 +107,7 @@ function scriptsIn(folder: string): { readonly hasInstall: boolean; readonly has
     hasInstall ||= name === 'binding.gyp';
     if (name !== 'package.json') continue;
     const { scripts } = manifestAt(parentPath);
-    const isOwn = !relative(folder, parentPath).split(sep).includes('node_modules');
+    const isOwn = !relativePath(folder, parentPath).split('/').includes('node_modules');
     hasInstall ||= (isOwn ? OWN_SCRIPTS : INSTALL_SCRIPTS).some((each) => scripts?.[each] !== undefined);
     hasBuild ||= isOwn && scripts?.['build'] !== undefined;
   }
