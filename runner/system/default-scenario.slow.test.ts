@@ -73,12 +73,23 @@ describe('the default scenario', () => {
     const run = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
     const options = ['--nodes', '1', '--duration', '5s'];
     expect(await run('--seed', '1', '--trace', ...options)).toBe(0);
-    expect(sandbox.stdout).toMatch(/^PASSED {2}swarm \(instead of chaos\), seed 1/m);
+    expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}swarm \(instead of chaos\), seed 1/m);
     expect(await run('replay', 'reports/out/chaos-1/trace.jsonl')).toBe(0);
     expect(sandbox.stdout).toContain('swarm (instead of chaos), seed 1');
     await run('--seeds', '1..2', '--jobs', '1', ...options);
     expect(sandbox.stdout).toContain('  swarm (instead of chaos): 2 runs');
     expect(sandbox.stdout).toMatch(/^ {2}time +duration 5 s, then /m);
+  });
+
+  it('is incomplete if the scenario that runs instead does not exercise a promise', async () => {
+    const argv = ['--seed', '1', '--nodes', '1', '--duration', '5s', '--json'];
+    expect(await sandbox.run(createBackend(sandbox.host()), ...argv)).toBe(0);
+    expect(JSON.parse(sandbox.stdout)).toMatchObject({
+      outcome: 'incomplete',
+      undecided: expect.arrayContaining([
+        expect.stringContaining('warns-when-leaderless, because'),
+      ]) as unknown,
+    });
   });
 
   it('shows a selected property as not exercised where the seed has no controllers', async () => {

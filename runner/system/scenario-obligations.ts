@@ -17,7 +17,7 @@ export interface ScenarioObligations {
 /**
  * Derives the obligations from what the user has written: properties, objectives, faults and a configuration. Every
  * command and gate gets them from here. `checked` has the properties that the runs check. A substitute for the default
- * scenario is complete only if it exercises what the default does.
+ * scenario is complete only if it exercises the documented properties, whether or not its own list has them.
  */
 export function scenarioObligations(
   scenario: CommonScenario,
@@ -42,11 +42,9 @@ export function scenarioObligations(
   const required = keepsList ? idsOf(() => true) : byOptions;
   // The list of a built-in scenario is what its campaigns reach, which nobody has asked of a single seed.
   const ofOneRun = isOwn('exercise') || requiresComplete ? required : byOptions;
-  const expected = idsOf(
-    ({ id, tier }) =>
-      (config !== null || (isSubstitute && requiresComplete)) &&
-      tier === 'documented' &&
-      !ofOneRun.includes(id),
+  const promised = isSubstitute ? checked : config === null ? [] : infos;
+  const expected = promised.flatMap(({ id, tier }) =>
+    tier === 'documented' && !ofOneRun.includes(id) ? id : [],
   );
   const stated = isOwn('faults') ? listed(scenario, 'faults', 'fault') : new Set();
   const operations = listed(scenario, 'operations', 'body');

@@ -32,7 +32,7 @@ describe('the HTML report of a run in a browser', () => {
   });
 
   it('lets the reader of a passing run step, search, follow causes, and keep the selection in the URL', async () => {
-    const page = await opened(['--seed', '42', '--duration', '5s', '--report']);
+    const page = await opened(['--scenario', 'swarm', '--seed', '42', '--duration', '5s', '--report']);
     expect(await page.locator('.about').innerText()).toContain('Passed');
     await page.keyboard.press('Home');
     await page.keyboard.press('ArrowRight');
