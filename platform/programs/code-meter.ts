@@ -14,7 +14,18 @@ export interface InstrumentedText {
   readonly shifts: ColumnShifts;
 }
 
-/** Measures which code of a system's programs its runs reach, for `--coverage`. */
+/** Records what the current run of a system's programs reaches. */
+export interface ProgramProbes {
+  /** A probe in a program, all of whose code belongs to its node. */
+  hitInNode(index: number): void;
+  /** Records a file whose points are not in the common list. They count from 0, and its probes from `first`. */
+  addLate(first: number, points: readonly CodePoint[]): void;
+}
+
+/**
+ * Measures which code of a system's programs its runs reach, for `--coverage`. What is not added before the runs is added
+ * by each run that loads it.
+ */
 export interface CodeMeter {
   /**
    * Adds the points of a real file, unless it has been added before, and returns the index of the first. `pointsOf` gets

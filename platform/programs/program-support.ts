@@ -8,6 +8,7 @@ import type {
   RunSpec,
 } from '../../sim/index.ts';
 import type { ExternalInputs } from '../external-inputs.ts';
+import type { ProgramProbes } from './code-meter.ts';
 import type { EarlierRelease, FolderOf, PatchedFiles } from './loadable-process.ts';
 
 /**
@@ -39,13 +40,9 @@ export interface ProgramSupport {
   ): Promise<readonly string[]>;
   /**
    * Adds probes to the loaded programs of a system, and returns their points, whose files are named from
-   * `directory`. A probe calls `hit` with the index of its point.
+   * `directory`.
    */
-  measure(
-    system: DefinedSystem,
-    directory: string,
-    hit: (index: number) => void,
-  ): Promise<readonly CodePoint[]>;
+  measure(system: DefinedSystem, directory: string, probes: ProgramProbes): Promise<readonly CodePoint[]>;
   /** Returns the stacks of the goroutines behind the state of a node; undefined if it runs no Go program. */
   goroutinesOf(state: unknown, now: Micros): readonly string[] | undefined;
 }

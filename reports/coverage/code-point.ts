@@ -43,11 +43,31 @@ export interface CodePoint {
   readonly isPackage?: true;
 }
 
+/**
+ * The points of a file that a program has loaded only after the common list of points was made, with the number of runs that
+ * have reached each. They refer to each other by their index in this list.
+ */
+export interface LateFile {
+  readonly points: readonly CodePoint[];
+  readonly runs: readonly number[];
+}
+
+/** Returns points whose references fit a list in which they stand `distance` places later. */
+export function movedPoints(points: readonly CodePoint[], distance: number): readonly CodePoint[] {
+  return points.map((point) => ({
+    ...point,
+    owner: point.owner + distance,
+    ...(point.within !== undefined && { within: point.within + distance }),
+  }));
+}
+
 /** The points that one run has reached, by index. */
 export interface ReachedPoints {
   readonly byNodes: readonly number[];
   /** The functions that ran outside the nodes' steps, for the setup or for a property. */
   readonly byOthers: readonly number[];
+  /** Absent if the run has loaded no such file. */
+  readonly late?: readonly LateFile[];
 }
 
 /** The points that any number of runs have reached. */
@@ -56,19 +76,23 @@ export interface PointCounts {
   readonly runs: readonly number[];
   /** See {@link ReachedPoints.byOthers}. It is in ascending order. */
   readonly byOthers: readonly number[];
+  /** Absent if no run has loaded such a file. */
+  readonly late?: readonly LateFile[];
 }
 
 /** The points of the code under test, and what the runs have reached. */
 export interface CodeCoverage {
   readonly points: readonly CodePoint[];
-  readonly counts: PointCounts;
+  readonly counts: Omit<PointCounts, 'late'>;
 }
 
 /** Adds up the points that runs have reached. The result does not depend on their order. */
-export class PointTally implements CodeCoverage {
-  readonly points: readonly CodePoint[];
+export class PointTally {
+  private readonly points: readonly CodePoint[];
   private readonly runs: number[];
   private readonly byOthers = new Set<number>();
+  /** By the JSON of their points. */
+  private readonly late = new Map<string, LateFile>();
 
   constructor(points: readonly CodePoint[]) {
     this.points = points;
@@ -76,18 +100,32 @@ export class PointTally implements CodeCoverage {
   }
 
   get counts(): PointCounts {
-    return { runs: [...this.runs], byOthers: [...this.byOthers].sort((a, b) => a - b) };
+    const late = [...this.late].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, file]) => file);
+    const byOthers = [...this.byOthers].sort((a, b) => a - b);
+    return { runs: [...this.runs], byOthers, ...(late.length > 0 && { late }) };
+  }
+
+  /** All points in one list, which begins with the common ones. */
+  get coverage(): CodeCoverage {
+    const { runs, byOthers, late = [] } = this.counts;
+    const points = late.reduce((all, file) => all.concat(movedPoints(file.points, all.length)), this.points);
+    return { points, counts: { runs: runs.concat(...late.map((file) => file.runs)), byOthers } };
   }
 
   /** Counts one run. */
-  add({ byNodes, byOthers }: ReachedPoints): void {
+  add({ byNodes, ...rest }: ReachedPoints): void {
     for (const index of byNodes) this.runs[index] = (this.runs[index] ?? 0) + 1;
-    for (const index of byOthers) this.byOthers.add(index);
+    this.append({ runs: [], ...rest });
   }
 
   /** Counts the runs of another tally of the same points. */
-  append({ runs, byOthers }: PointCounts): void {
+  append({ runs, byOthers, late = [] }: PointCounts): void {
     for (const [index, count] of runs.entries()) this.runs[index] = (this.runs[index] ?? 0) + count;
     for (const index of byOthers) this.byOthers.add(index);
+    for (const { points, runs: added } of late) {
+      const key = JSON.stringify(points);
+      const before = this.late.get(key)?.runs;
+      this.late.set(key, { points, runs: added.map((count, index) => count + (before?.[index] ?? 0)) });
+    }
   }
 }

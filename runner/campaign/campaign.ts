@@ -235,7 +235,7 @@ async function executeCampaign(
     }
     const output = { scenario: scenario.name, out: request.out, inputs: inputFiles };
     const coverage =
-      pointTally && shard === undefined && tally.runs > 0 && writeCoverage(pointTally, output, host);
+      pointTally && shard === undefined && tally.runs > 0 && writeCoverage(pointTally.coverage, output, host);
     if (!cut) record.remove();
     return {
       summary,

@@ -54,18 +54,22 @@ export async function testChange(
   );
   const main = backend.open(request.scenario, request);
   const points = pointsToMeasure(request, main) ?? [];
-  const changed = changedPoints(points, change, host.directory);
-  const functions = new Set(
-    points.flatMap((point, index) => (changed.has(index) ? [functionKey(points, point)] : [])),
-  );
-  const isLocal = changed.size > 0 && isWithinFunctions(points, change, host.directory);
+  const functionsIn = (all: typeof points): ReadonlySet<string> => {
+    const changed = changedPoints(all, change, host.directory);
+    return new Set(all.flatMap((point, index) => (changed.has(index) ? [functionKey(all, point)] : [])));
+  };
+  const functions = functionsIn(points);
+  const isLocal = functions.size > 0 && isWithinFunctions(points, change, host.directory);
   const map = new ReachMap(request.scenario, host);
   const candidates =
     change.lines.size === 0 ? [] : candidateRuns(request, backend, backend === builtIn, host.directory);
   const { reaching, others } = map.order(candidates, [...functions]);
   const keys = pointKeys(points);
   const tally = new PointTally(points);
-  const missed = (): ChangeSummary['missed'] => coverageSummary(tally, changed).missed;
+  const missed = (): ChangeSummary['missed'] => {
+    const { coverage } = tally;
+    return coverageSummary(coverage, changedPoints(coverage.points, change, host.directory)).missed;
+  };
   const counts = { stored: 0, seeds: 0, unfit: 0 };
 
   /** Returns null for a stored scenario of another system, or one that the options do not fit. */
@@ -130,7 +134,7 @@ export async function testChange(
   return {
     change: change.name,
     files: change.lines.size,
-    functions: functions.size,
+    functions: functionsIn(tally.coverage.points).size,
     runs: { ...counts, omitted: candidates.length - counts.stored - counts.seeds - counts.unfit },
     missed: missed(),
     realMs: host.clock() - start,

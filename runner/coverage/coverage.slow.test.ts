@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -64,6 +64,15 @@ export default systemOf(['@tiny/log']);
 `,
   'unnamed.ts': `import { systemOf } from './named.ts';\nexport default systemOf([]);\n`,
   'misnamed.ts': `import { systemOf } from './named.ts';\nexport default systemOf(['tiny-log']);\n`,
+  'late.ts': `import { always, defineSystem, program } from 'lockstep';
+const a = program('./service/plugins.cjs');
+export default defineSystem({ nodes: { a }, faults: [], duration: '1m', properties: [always('it holds', () => true)] });
+`,
+  'service/plugins.cjs': `const names = ['./first.cjs', './second.cjs'];
+setTimeout(() => require(names[Math.floor(Math.random() * 2)]).used(), 40_000);
+`,
+  'service/first.cjs': `exports.used = () => require('idle');\nexports.unused = () => () => 2;\n`,
+  'service/second.cjs': `exports.unused = () => 1;\nexports.used = () => 2;\n`,
   'service/member.cjs': `require('@tiny/log').append();\n`,
   'node_modules/@tiny/log/index.js': `exports.append = () => require('idle');\nexports.compact = () => 2;\n//# sourceMappingURL=index.map`,
   'node_modules/@tiny/log/index.map': JSON.stringify({
@@ -224,6 +233,26 @@ describe('a system of programs', () => {
     ]);
     expect(read(coverage.written.report)).toContain('2 of 7 functions, 1 of 2 catch blocks');
     expect(hash).toBe((await ofSystem('./programs.ts')).hash);
+  });
+
+  it('has the files measured that only some runs load, and late', async () => {
+    const campaign = (...argv: string[]) =>
+      documentOf('--system', './late.ts', '--seeds', '1..16', '--jobs', '1', ...argv);
+    const { coverage, hash } = await campaign('--coverage');
+    expect(coverage.missed.map(({ file, line, text }) => `${file}:${line} ${text}`)).toEqual([
+      'service/first.cjs:2 unused',
+      'service/second.cjs:1 unused',
+    ]);
+    expect(coverage.unmeasuredPackages).toEqual(['idle']);
+    const lcov = read(coverage.written.lcov);
+    const [first, second] = Array.from(lcov.matchAll(/^FNDA:(\d+),used/gm), ([, runs]) => Number(runs));
+    expect(first + second).toBe(16);
+    expect(hash).toBe((await campaign()).hash);
+
+    for (const shard of ['2/2', '1/2']) await campaign('--coverage', '--shard', shard, '--out', 'parts');
+    const parts = globSync('parts/**/*shard*.json', { cwd: sandbox.directory });
+    const merged = await documentOf('merge', ...parts, '--out', 'merged');
+    expect(read(merged.coverage.written.lcov)).toBe(lcov);
   });
 
   it('has only files that exist in its LCOV', async () => {

@@ -57,6 +57,10 @@ export async function probesOf(
   if (system.programs === undefined || support === null)
     return system.form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
   let probes: Probes | null = null;
-  probes = new Probes(await support.measure(system, directory, (index) => probes?.hitInNode(index)));
+  const points = await support.measure(system, directory, {
+    hitInNode: (index) => probes?.hitInNode(index),
+    addLate: (...file) => probes?.addLate(...file),
+  });
+  probes = new Probes(points);
   return probes;
 }

@@ -1,4 +1,5 @@
 import type { CodePoint, ReachedPoints } from '../../reports/index.ts';
+import type { ProgramProbes } from '../../platform/programs/code-meter.ts';
 import { withCleanup } from '../../platform/watchdog/stoppable.ts';
 
 /** The variable through which instrumented code calls its {@link Probes}. */
@@ -8,7 +9,7 @@ export const PROBES = '__lockstepProbes';
  * Records the points that instrumented code reaches. Each probe takes the index of its first point, and returns the value
  * of the expression that it replaces. Runs in one thread do not overlap, so they share one instance.
  */
-export class Probes {
+export class Probes implements ProgramProbes {
   readonly points: readonly CodePoint[];
   private readonly byNodes: Uint8Array;
   private readonly byOthers: Uint8Array;
@@ -16,6 +17,9 @@ export class Probes {
   private hits: Uint8Array;
   /** What ran before the first run was prepared, such as the loading of the system. */
   private beforeRuns: Uint8Array | null = null;
+  /** The points of the files that the current run has loaded late, by the index in the probe of each file's first point. */
+  private readonly late = new Map<number, readonly CodePoint[]>();
+  private readonly lateHits = new Set<number>();
 
   constructor(points: readonly CodePoint[]) {
     this.points = points;
@@ -33,6 +37,8 @@ export class Probes {
   /** Call it before a run's first step. */
   startRun(): void {
     this.byNodes.fill(0);
+    this.late.clear();
+    this.lateHits.clear();
   }
 
   /** The points that the current run has reached. */
@@ -43,7 +49,11 @@ export class Probes {
       if (this.byNodes[index] === 1) byNodes.push(index);
       if (this.byOthers[index] === 1 && kind === 'function') byOthers.push(index);
     }
-    return { byNodes, byOthers };
+    const late = [...this.late].map(([first, points]) => ({
+      points,
+      runs: points.map((_, index) => Number(this.lateHits.has(first + index))),
+    }));
+    return { byNodes, byOthers, ...(late.length > 0 && { late }) };
   }
 
   /** Executes a node's step. */
@@ -57,9 +67,13 @@ export class Probes {
     this.hits[index] = 1;
   }
 
-  /** A probe in a program, all of whose code belongs to its node. */
   hitInNode(index: number): void {
-    this.byNodes[index] = 1;
+    if (index < this.byNodes.length) this.byNodes[index] = 1;
+    else this.lateHits.add(index);
+  }
+
+  addLate(first: number, points: readonly CodePoint[]): void {
+    this.late.set(first, points);
   }
 
   /** The points are `true` and `false`. */

@@ -197,7 +197,7 @@ function coverageOf(
   const tally = new PointTally(points);
   tally.add(reached);
   const output = { scenario: scenario.name, out: request.out, inputs: inputsOfRun(request) };
-  return { coverage: writeCoverage(tally, output, host) };
+  return { coverage: writeCoverage(tally.coverage, output, host) };
 }
 
 /** Formats a failure as a whole, for a reader who has not seen it before shrinking: the shrunk run comes first if there is one. */

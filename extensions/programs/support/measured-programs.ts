@@ -1,10 +1,11 @@
 import { existsSync, realpathSync } from 'node:fs';
 import type { SourceMap } from 'node:module';
 import { relativePath } from '../../../reports/paths.ts';
-import type { CodeMeter, InstrumentedText } from '../../../platform/programs/code-meter.ts';
+import type { CodeMeter, InstrumentedText, ProgramProbes } from '../../../platform/programs/code-meter.ts';
 import { isProgram } from '../../../platform/programs/loadable-process.ts';
 import { packageOf } from '../runtime/modules/project-layout.ts';
 import { loadSourceMap, originalPosition } from '../runtime/modules/source-maps.ts';
+import { movedPoints } from '../../../reports/coverage/code-point.ts';
 import type { CodePoint } from '../../../reports/index.ts';
 import type { DefinedSystem } from '../../../sim/index.ts';
 import { instrumentProgram } from './instrument-program.ts';
@@ -14,9 +15,9 @@ import type { Locate } from './instrument-program.ts';
 export async function measurePrograms(
   { programs = [] }: DefinedSystem,
   directory: string,
-  hit: (index: number) => void,
+  probes: ProgramProbes,
 ): Promise<readonly CodePoint[]> {
-  const meter = new ProgramMeter(realpathSync(directory), { hit });
+  const meter = new ProgramMeter(realpathSync(directory), probes);
   for (const process of programs) if (isProgram(process)) await process.measure?.(meter);
   return meter.finish();
 }
@@ -30,18 +31,25 @@ class ProgramMeter implements CodeMeter {
   private readonly texts = new Map<string, InstrumentedText>();
   /** Whether each loaded package is measured, by name. */
   private readonly packages = new Map<string, boolean>();
+  /** The points of the files that were added during a run. It is null until the common list is finished. */
+  private late: Map<string, readonly CodePoint[]> | null = null;
+  private readonly run: ProgramProbes;
 
-  constructor(directory: string, probes: CodeMeter['probes']) {
-    this.probes = probes;
+  constructor(directory: string, run: ProgramProbes) {
+    this.run = run;
+    this.probes = { hit: (index) => run.hitInNode(index) };
     this.directory = directory;
   }
 
   add(file: string, pointsOf: (name: string, first: number) => readonly CodePoint[]): number {
-    const known = this.firsts.get(file);
-    if (known !== undefined) return known;
-    const first = this.points.length;
-    for (const point of pointsOf(this.nameOf(file), first)) this.points.push(point);
-    this.firsts.set(file, first);
+    const first = this.firsts.getOrInsertComputed(file, () => {
+      const next = this.points.length;
+      for (const point of pointsOf(this.nameOf(file), next)) this.points.push(point);
+      this.late?.set(file, movedPoints(this.points.slice(next), -next));
+      return next;
+    });
+    const late = this.late?.get(file) ?? [];
+    if (late.length > 0) this.run.addLate(first, late);
     return first;
   }
 
@@ -62,20 +70,20 @@ class ProgramMeter implements CodeMeter {
 
   addPackage(name: string, isMeasured: boolean): void {
     this.packages.set(name, isMeasured || this.packages.get(name) === true);
+    if (this.late !== null) this.listUnlessMeasured(name);
   }
 
   finish(): readonly CodePoint[] {
-    for (const file of [...this.packages.keys()].sort())
-      if (this.packages.get(file) === false)
-        this.points.push({
-          kind: 'unparsed',
-          isPackage: true,
-          file,
-          line: 1,
-          text: '',
-          owner: this.points.length,
-        });
-    return this.points;
+    for (const name of [...this.packages.keys()].sort()) this.listUnlessMeasured(name);
+    this.late = new Map();
+    return [...this.points];
+  }
+
+  private listUnlessMeasured(name: string): void {
+    if (this.packages.get(name) === true) return;
+    this.add(name, (_, owner) => [
+      { kind: 'unparsed', isPackage: true, file: name, line: 1, text: '', owner },
+    ]);
   }
 
   /** A built file with a source map is reported by its sources, without the packages that it bundles. Many packages leave their sources out, and are reported by their built files. */

@@ -67,7 +67,7 @@ function mergedCoverage(
   if (points === undefined) return {};
   const tally = new PointTally(points);
   for (const { pointCounts } of parts) if (pointCounts !== undefined) tally.append(pointCounts);
-  return { coverage: writeCoverage(tally, { scenario: frame.scenario, out, inputs: files }, host) };
+  return { coverage: writeCoverage(tally.coverage, { scenario: frame.scenario, out, inputs: files }, host) };
 }
 
 function mergedCampaign(

@@ -60,6 +60,8 @@ export class ProjectModules {
   /** The modules that have probes, by simulated path, and the object that the probes call. */
   readonly instrumented = new Map<string, InstrumentedText>();
   probes: CodeMeter['probes'] | null = null;
+  /** Adds probes to a module that was not loaded when the measuring began. It is null without `--coverage`. */
+  private measureLate: ((path: string) => void) | null = null;
   /**
    * Whether TypeScript may be compiled to CommonJS. If false, it stays an ES module regardless of its
    * `tsconfig.json`.
@@ -160,6 +162,15 @@ export class ProjectModules {
 
   /** Returns the compiled module for the real file behind a simulated path. @throws {CompileError} */
   compileFile(path: string): CompiledModule {
+    if (this.measureLate !== null) {
+      // The digest needs the module without probes.
+      this.compiledFile(path);
+      this.measureLate(path);
+    }
+    return this.compiledFile(path);
+  }
+
+  private compiledFile(path: string): CompiledModule {
     let module = this.compiledFiles.get(path);
     if (module === undefined) {
       const text = this.read(path);
@@ -212,7 +223,7 @@ export class ProjectModules {
   }
 
   /**
-   * Adds probes to the modules that have been loaded so far: the project's own, and those of the named packages. Their digest
+   * Adds probes to the project's own modules and those of the named packages, now or when a run loads them. Their digest
    * stays the same.
    *
    * @throws {ProgramError} if a named package is not loaded
@@ -220,17 +231,22 @@ export class ProjectModules {
   measure(meter: CodeMeter, named: readonly string[]): void {
     this.probes = meter.probes;
     const loaded = new Set<string>();
-    for (const path of [...new Set([...this.ownTexts.keys(), ...this.packageModules])].sort()) {
+    const measure = (path: string): void => {
       const file = this.realPath(path) ?? path;
       const name = this.isOwn(path) ? null : packageOf(file);
-      if (name !== null) loaded.add(name);
-      if (name !== null && !named.includes(name)) continue;
+      if (name !== null) {
+        loaded.add(name);
+        meter.addPackage?.(name, named.includes(name));
+        if (!named.includes(name)) return;
+      }
       const instrumented = meter.instrument(file, this.ownTexts.get(path) ?? this.read(path));
-      if (instrumented === null) continue;
+      if (instrumented === null || this.instrumented.has(path)) return;
       this.instrumented.set(path, instrumented);
       this.compiledFiles.delete(path);
-    }
-    for (const name of loaded) meter.addPackage?.(name, named.includes(name));
+    };
+    const early = new Set([...this.ownTexts.keys(), ...this.packageModules].sort());
+    for (const path of early) measure(path);
+    this.measureLate = (path) => void (early.has(path) || outsideProgram(() => measure(path)));
     const unknown = named.find((name) => !loaded.has(name));
     if (unknown === undefined) return;
     const found = `the option coverage names ${unknown}, but the program loads no such package from node_modules in a run without faults`;
