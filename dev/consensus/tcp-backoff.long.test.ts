@@ -54,7 +54,7 @@ function afterIsolation({ reconnects, loss, seed, faults = [] }: Options) {
     consensus: {
       role: ({ role }: Status) => role,
       term: () => 1,
-      applied: ({ count }: Status) => ({ index: count, count }),
+      applied: ({ count }: Status) => ({ index: count, data: count }),
       electionTimeout: SECOND,
     },
   });

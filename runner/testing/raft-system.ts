@@ -30,7 +30,7 @@ export function raftSystem(args: readonly string[]): DefinedSystem {
       role,
       term: 2n ** 60n + BigInt(term),
       vote: vote === null ? null : `raft${vote + 1}`,
-      applied: log[commit - 1],
+      applied: log.slice(0, commit).slice(-SHOWN_ENTRIES),
       log: log.slice(-SHOWN_ENTRIES).map(({ index, term: own }) => ({ index: BigInt(index), term: own })),
     }),
   });

@@ -36,9 +36,9 @@ export interface Consensus {
   /** The current term, view or epoch. */
   term(this: void, state: MemberState): Ordinal | null | undefined;
   /**
-   * The last applied entry, or a list of applied entries in order. Each has its `index`, and at least one other field,
-   * such as the command or a checksum of the data. All members must have equal fields at the same index. Default:
-   * entries are not checked.
+   * The last applied `index` with a `checksum` over all entries or with the whole `data`, or a list of the applied entries
+   * in order, each with its `index`. All members must have equal fields at the same index. The last entry alone makes the
+   * result incomplete once its index skips one. Default: entries are not checked.
    */
   applied?(this: void, state: MemberState): object | null | undefined;
   /** The name of the node that the member has voted for in its current term. It adds the lemmas about votes. */

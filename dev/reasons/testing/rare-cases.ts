@@ -134,6 +134,12 @@ export const GAPS: Record<string, Case> = {
     wrong: `...machines, ${checking("world.state('a')?.phase !== 1")}`,
     says: 'such as state.phase',
   },
+  'a cluster that shows only its last applied entry': {
+    imports: RAFT,
+    wrong: '...raft, consensus: { ...writing, applied: ({ log, commit }) => log[commit - 1] }',
+    right: '...raft, consensus: writing',
+    says: 'shows only the last of them',
+  },
   'an operation that is never served': {
     imports: RAFT,
     wrong: '...raft, consensus: { ...writing, operations: { snapshot: () => ({}) } }, isServed: () => false',

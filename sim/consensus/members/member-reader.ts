@@ -26,6 +26,8 @@ const ROLES = new Map<string, Role>([
 export interface AppliedEntry {
   readonly index: bigint;
   readonly fields: object;
+  /** Set if the reading says nothing about the entries before this one: it is neither a list nor a summary of them. */
+  readonly omitsEarlier?: true;
 }
 
 /** An entry of a log, without its command. */
@@ -239,8 +241,16 @@ function appliedOf(value: unknown): readonly AppliedEntry[] | undefined {
     if (index === undefined || index <= (entries.at(-1)?.index ?? -1n)) return undefined;
     entries.push({ index, fields: fields as object });
   }
+  if (isList) return entries;
   // An index alone would compare nothing. In a list, it can be a no-op.
-  return !isList && Reflect.ownKeys(value as object).length === 1 ? undefined : entries;
+  if (Reflect.ownKeys(value as object).length === 1) return undefined;
+  return isSummary(value) ? entries : entries.map((entry) => ({ ...entry, omitsEarlier: true }));
+}
+
+/** Whether a reading declares that it depends on all entries so far. Beside a term, `data` is the command of a log entry. */
+function isSummary(reading: unknown): boolean {
+  const has = (key: string): boolean => fieldOf(reading, key) !== undefined;
+  return has('checksum') || (has('data') && !has('term'));
 }
 
 function logOf(value: unknown): readonly LogEntry[] | undefined {

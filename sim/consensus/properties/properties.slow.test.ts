@@ -43,6 +43,20 @@ describe('equal-entries', () => {
   ])('%s: %s', (_name, expected, timelines) => {
     expect(violated('equal-entries', timelines)).toBe(expected);
   });
+
+  it.each<[string, boolean, Timeline]>([
+    ['one entry after the other', false, { 1: applies(1), 2: applies(2), 3: applies(1) }],
+    ['an entry that skips another', true, { 1: applies(1), 2: applies(3) }],
+    ['a first entry that skips another', true, { 1: applies(2) }],
+    ['a rollback that skips one', true, { 1: applies(1), 2: applies(2), 3: applies(3), 4: applies(2) }],
+    ['a log entry with data', true, { 1: { applied: { index: 3, term: 1, data: 'x' } } }],
+    ['a checksum', false, { 1: { applied: { index: 3, term: 1, checksum: 0 } } }],
+    ['the whole data', false, { 1: { applied: { index: 3, data: {} } } }],
+    ['a list that follows a snapshot', false, { 1: { applied: [{ index: 3, command: 'x' }] } }],
+  ])('%s leaves entries unchecked: %s', (_name, expected, timeline) => {
+    const { monitorObligations: claims = [] } = runCluster([timeline, timeline], { only: ['equal-entries'] });
+    expect(claims.some(({ text }) => text.includes('shows only the last'))).toBe(expected);
+  });
 });
 
 describe('leader-returns', () => {

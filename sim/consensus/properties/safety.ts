@@ -1,4 +1,5 @@
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import { gap } from '../../checks/property/claim.ts';
 import type { PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
 import type { NodeSpec } from '../../world/spec/system.ts';
@@ -22,6 +23,13 @@ export const EQUAL_ENTRIES: PropertyInfo = {
   requirements: [],
   kind: 'always',
 };
+
+/** A member has applied several entries between two readings, and only the last can be compared. */
+const SKIPPED_ENTRIES = gap(
+  'the entries that a member applies together',
+  'because consensus.applied shows only the last of them',
+  'Return a list of all applied entries, or { index, checksum } with a checksum over all of them.',
+);
 
 /** Checks {@link ONE_LEADER_PER_TERM}. */
 export function singleLeader(reader: MemberReader): PropertyFamily<ProcessTypes> {
@@ -63,6 +71,7 @@ export function equalEntries(
     properties: [EQUAL_ENTRIES],
     monitor(view, report) {
       const first = new Map<bigint, Application>();
+      let hasSkipped = false;
       const check = (node: NodeIndex, entry: AppliedEntry): void => {
         const content = contentOf(entry);
         const earlier = first.get(entry.index);
@@ -93,7 +102,12 @@ export function equalEntries(
         let from = before?.applied.at(-1)?.index ?? -1n;
         for (const member of [...passed.map((state) => reader.ofAnyState(state)), after]) {
           if (member === null) continue;
-          const to = member.applied.at(-1)?.index ?? -1n;
+          const { index: to = -1n, omitsEarlier = false } = member.applied.at(-1) ?? {};
+          const next = to < from || from < 0n ? 1n : from + 1n;
+          if (omitsEarlier && to > next && !hasSkipped) {
+            hasSkipped = true;
+            report.claim?.(SKIPPED_ENTRIES);
+          }
           // A member whose index has decreased applies its entries again.
           for (const entry of member.applied) if (entry.index > from || to < from) check(node, entry);
           from = to;
