@@ -93,11 +93,23 @@ it
   ]);
 });
 
+it.runIf(ON_LINUX)(
+  'lets Yarn fetch a git dependency only in a view, because it packs that with its scripts',
+  async () => {
+    const lock = 'a:\n  resolution: "a@https://example.com/a.git#commit=cabb19f"\n';
+    expect(await callsFor({ 'yarn.lock': lock, '.yarnrc.yml': '' })).toEqual([
+      'view: development yarn install --immutable',
+    ]);
+  },
+);
+
 it.runIf(ON_LINUX)('needs no view if no script would run', async () => {
   const tree = {
     'bun.lock': '',
     'package.json': { scripts: { test: 'vitest' } },
     'node_modules/a/package.json': { scripts: { prepare: 'husky', build: 'tsc' } },
+    'node_modules/a/first': '-> ..',
+    'node_modules/a/second': '-> ..',
   };
   expect(await callsFor(tree, 'bun', '', () => expect.unreachable())).toEqual([DOWNLOAD]);
 });

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ProgramError } from '../../platform/programs/program-error.ts';
@@ -8,7 +8,6 @@ import type { ScriptView } from '../../platform/programs/script-view.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
 import type { PackageManager } from '../../reports/package-manager.ts';
-import { relativePath } from '../../reports/paths.ts';
 import { upgradeError } from './repository.ts';
 
 /** Lines of a failed command's output that the error shows. */
@@ -25,7 +24,7 @@ const NODE_FOLDER = resolve(process.execPath, '../..');
 const OFFLINE = { npm_config_offline: 'true', pnpm_config_offline: 'true', YARN_ENABLE_NETWORK: '0' };
 
 /** The release that is installed. */
-export interface Installation {
+interface Installation {
   /** Its name in messages. */
   readonly release: string;
   readonly env: Host['environment'];
@@ -73,14 +72,14 @@ export async function installAndBuild(
     });
 
   const isLocked = [...LOCK_FILES.keys()].some((lock) => existsSync(join(folder, lock)));
-  if (isLocked) await install(null, manager.withoutScripts);
-  const scripts = scriptsIn(folder);
-  const installsAgain = isLocked && scripts.hasInstall;
+  const needsView = buildsToDownload(folder);
+  if (isLocked && !needsView) await install(null, manager.withoutScripts);
+  const installsInView = isLocked && (needsView || hasScript(folder, OWN_SCRIPTS, INSTALL_SCRIPTS));
   const manifest = manifestAt(folder);
   const isWorkspace = manifest['workspaces'] !== undefined || existsSync(join(folder, 'pnpm-workspace.yaml'));
-  const buildAll = isWorkspace && scripts.hasBuild ? manager.buildAll : undefined;
+  const buildAll = isWorkspace && hasScript(folder, ['build'], []) ? manager.buildAll : undefined;
   const build = manifest['scripts']?.['build'] === undefined ? buildAll : ['run', 'build'];
-  if (!installsAgain && build === undefined) return;
+  if (!installsInView && build === undefined) return;
 
   const view = await openView().catch((error: unknown) => {
     if (!(error instanceof ProgramError)) throw error;
@@ -88,7 +87,7 @@ export async function installAndBuild(
     throw upgradeError(`${release} has install or build scripts, but ${cause}`, [...notes, remedy]);
   });
   try {
-    if (installsAgain) {
+    if (installsInView) {
       // The packages are now in the manager's cache. Only a new installation runs all scripts, in their usual order.
       rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
       await install(view, []);
@@ -99,19 +98,26 @@ export async function installAndBuild(
   }
 }
 
-/** Finds out whether any package in a folder has a script for its installation, and whether one of its own has a build. */
-function scriptsIn(folder: string): { readonly hasInstall: boolean; readonly hasBuild: boolean } {
-  let [hasInstall, hasBuild] = [false, false];
-  for (const { name, parentPath } of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+/** Whether Yarn would run a package's scripts in spite of all options. Such a release is installed from Yarn's cache. */
+function buildsToDownload(folder: string): boolean {
+  const lock = join(folder, 'yarn.lock');
+  return (
+    existsSync(lock) && /^ +resolution: .*(?:#commit=|&commit=|@exec:)/m.test(readFileSync(lock, 'utf8'))
+  );
+}
+
+/** Whether a package in a folder has one of the scripts `own`, or a dependency one of the `others`. It follows no link. */
+function hasScript(folder: string, own: readonly string[], others: readonly string[]): boolean {
+  return readdirSync(folder, { withFileTypes: true }).some((entry) => {
+    const { name } = entry;
+    if (entry.isDirectory())
+      return hasScript(join(folder, name), name === 'node_modules' ? others : own, others);
     // This file implies the script `node-gyp rebuild`.
-    hasInstall ||= name === 'binding.gyp';
-    if (name !== 'package.json') continue;
-    const { scripts } = manifestAt(parentPath);
-    const isOwn = !relativePath(folder, parentPath).split('/').includes('node_modules');
-    hasInstall ||= (isOwn ? OWN_SCRIPTS : INSTALL_SCRIPTS).some((each) => scripts?.[each] !== undefined);
-    hasBuild ||= isOwn && scripts?.['build'] !== undefined;
-  }
-  return { hasInstall, hasBuild };
+    if (name === 'binding.gyp') return own.includes('install');
+    return (
+      name === 'package.json' && own.some((script) => manifestAt(folder)['scripts']?.[script] !== undefined)
+    );
+  });
 }
 
 /** Returns the first way to start a package manager that exists. Corepack provides the version in `packageManager`. */
