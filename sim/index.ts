@@ -171,7 +171,7 @@ export { withKnownHooks } from './checks/invariants/known-hooks.ts';
 export type { StateView } from './checks/invariants/state-view.ts';
 export { lookAlikeIn } from './runs/trace/look-alikes.ts';
 export { isFrozenWrite } from './primitives/values/deep-freeze.ts';
-export { strictly } from './system/definition/strict-run.ts';
+export { strictly, withFrozenEffects } from './system/definition/strict-run.ts';
 export type { ImpureCall } from './system/definition/strict-run.ts';
 export { LocatedError } from './primitives/process/located-error.ts';
 export { ImpureProcessError } from './primitives/process/impure-process-error.ts';

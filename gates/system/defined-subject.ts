@@ -5,14 +5,14 @@ import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withTestedSuspicions } from '../../platform/programs/control-run.ts';
 import { decidingOutcome, mayOmitFaults } from '../../runner/run/without-faults.ts';
-import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
+import { repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
 import { formOf, observerOf, causesOfDifference } from '../../runner/system/system-run.ts';
-import { ImpureProcessError, withoutFaults } from '../../sim/index.ts';
+import { withoutFaults } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
 import { NO_CHANGES } from './system-subject.ts';
 import type { DrawnInputs, SystemSubject, GateTest } from './system-subject.ts';
-import { resultOf, specOf, strictSpecOf, withinTest } from './test-system.ts';
+import { resultOf, specOf, withPosition, withinTest } from './test-system.ts';
 import { loadPrograms } from '../../runner/system/load-programs.ts';
 
 /**
@@ -65,9 +65,9 @@ export async function definedSubject(
         return { result, causes };
       }
       try {
-        return repeatLater(() => strictSpecOf(system, inputOf(seed)), stackInFiles);
+        return repeatLater(() => specOf(system, inputOf(seed), false), stackInFiles);
       } catch (error) {
-        throw error instanceof ImpureProcessError ? faultOf(error, stackInFiles) : error;
+        throw withPosition(error);
       }
     },
     report: async (seed, failed, position) =>

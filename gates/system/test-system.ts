@@ -5,8 +5,8 @@ import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
 import { withErrorLocations } from '../../runner/system/error-locations.ts';
-import { strictRun } from '../../runner/system/repeat-later.ts';
-import { createWorld } from '../../sim/index.ts';
+import { checkedRun, faultOf } from '../../runner/system/repeat-later.ts';
+import { ImpureProcessError, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
 import { yieldNow } from './test-host.ts';
@@ -35,21 +35,23 @@ export async function resultOf(
 ): Promise<RunResult> {
   await loadPrograms(system);
   const world = createWorld({ ...specOf(system, input), watch });
-  await inSlices(world, yieldNow);
+  await inSlices(world, yieldNow).catch((error: unknown) => {
+    throw system.programs === undefined ? withPosition(error) : error;
+  });
   await yieldNow();
   return world.result();
 }
 
-/** Builds the run of an input, in which an endless step can be stopped. Its errors have the signatures that the command gives them. */
-export function specOf(system: DefinedSystem, input: SystemInput): RunSpec<ProcessTypes> {
-  return withLocations(system.build(input, true));
+/**
+ * Builds the run of an input, in which an endless step can be stopped. Its errors have the signatures that the command gives
+ * them. The purity checks are innermost, because they recognise a mutation by its own error.
+ */
+export function specOf(system: DefinedSystem, input: SystemInput, quick = true): RunSpec<ProcessTypes> {
+  const checked = checkedRun(system, system.build(input, true), quick);
+  return withStoppableSteps(withErrorLocations(checked, stackInFiles), locateLoop);
 }
 
-/** Like {@link specOf}, with purity checks. They are innermost, because they recognise a mutation by its own error. */
-export function strictSpecOf(system: DefinedSystem, input: SystemInput): RunSpec<ProcessTypes> {
-  return withLocations(strictRun(system.build(input, true)));
-}
-
-function withLocations(spec: RunSpec<ProcessTypes>): RunSpec<ProcessTypes> {
-  return withStoppableSteps(withErrorLocations(spec, stackInFiles), locateLoop);
+/** Gives the error of an impure process its source position, and returns any other error as it is. */
+export function withPosition(error: unknown): unknown {
+  return error instanceof ImpureProcessError ? faultOf(error, stackInFiles) : error;
 }

@@ -100,6 +100,26 @@ it.each([1, 2])(
   },
 );
 
+it.each(['out.save(state.list);', 'out.send(0, state.list);'])(
+  'a run that no campaign repeats refuses a change of the value in %s',
+  async (effect) => {
+    working(`${effect} state.list.push(1);`);
+    const backend = await createBackend(sandbox.host()).backendFor('./my.ts', null);
+    const scenario = backend.open('./my.ts', {
+      nodes: null,
+      durationMicros: null,
+      config: null,
+      properties: null,
+    });
+    await expect(scenario.prepare(1, true).run(noInterrupt)).rejects.toMatchObject({
+      message: expect.stringContaining(
+        'a changes a value in place when it handles its timer work',
+      ) as unknown,
+      position: { file: './my.ts', line: 8 },
+    });
+  },
+);
+
 it.each([[ONE_RUN], [CAMPAIGN]])(
   'the command with the options %j names the stack frames of an error that a process throws',
   async (argv) => {

@@ -1,6 +1,12 @@
 import { ConfigurationError } from '../../platform/programs/program-error.ts';
-import { strictly } from '../../sim/index.ts';
-import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../../sim/index.ts';
+import { strictly, withFrozenEffects } from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  ImpureCall,
+  ProcessTypes,
+  RunSpec,
+  ImpureProcessError,
+} from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { RepeatedRun } from '../backend/simulation-backend.ts';
@@ -28,9 +34,17 @@ export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stac
 const OTHER_CAUSE =
   'It reads no clock and draws no random number: a process keeps data outside its state, or a property outside its monitor.';
 
-/** Wraps a run so that an impure process ends it with an {@link ImpureProcessError}. */
-export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {
-  return strictly(spec, withImpureCalls);
+/**
+ * Wraps a run so that an impure process ends it with an {@link ImpureProcessError}. A quick run notices only the mutation
+ * of a value that has left its process. The processes of a system with its own form are Lockstep's, and need no such check.
+ */
+export function checkedRun<T extends ProcessTypes>(
+  { form }: DefinedSystem,
+  spec: RunSpec<T>,
+  quick: boolean,
+): RunSpec<T> {
+  if (!quick) return strictly(spec, withImpureCalls);
+  return form === undefined ? withFrozenEffects(spec) : spec;
 }
 
 /** Converts an {@link ImpureProcessError} to the command's error, with its source position. */

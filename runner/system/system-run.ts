@@ -33,7 +33,7 @@ import { inSlices, watchedRun } from '../run/run-world.ts';
 import { withErrorLocations } from './error-locations.ts';
 import { extendingForm } from './extending-form.ts';
 import { plainForm } from './plain-form.ts';
-import { repeatLater, strictRun } from './repeat-later.ts';
+import { checkedRun, repeatLater } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
@@ -83,7 +83,7 @@ export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'director
   return form.extendsSystem === undefined ? form : extendingForm(form, form.extendsSystem, loaded, directory);
 }
 
-/** Prepares a run of a system. With `quick`, it skips the slow check that a user's processes are pure. */
+/** Prepares a run of a system. With `quick`, it skips the slow checks that a user's processes are pure. */
 export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, quick = false): PreparedRun {
   const { scenario, input, properties } = recipe;
   const { system } = loaded;
@@ -238,7 +238,7 @@ export function specOf(
   const own =
     isShipped === true
       ? spec
-      : withStoppableSteps(withErrorLocations(quick ? spec : strictRun(spec), stackOf), locateLoop);
+      : withStoppableSteps(withErrorLocations(checkedRun(system, spec, quick), stackOf), locateLoop);
   return withSelection(own, selected);
 }
 

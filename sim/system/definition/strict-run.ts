@@ -38,15 +38,29 @@ export function strictly<T extends ProcessTypes>(
   spec: RunSpec<T>,
   observe: StepObserver = (step) => step(),
 ): RunSpec<T> {
+  return withChecks(spec, strictProcess, observe);
+}
+
+/**
+ * Returns the same run with the one purity check that every run can afford: what a process saves, sends, notes or
+ * responds with is frozen. A mutation of those values would hide a lost write or a lost message, however rare its path is.
+ */
+export function withFrozenEffects<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {
+  return withChecks(spec, freezingProcess, (step) => step());
+}
+
+function withChecks<T extends ProcessTypes>(
+  spec: RunSpec<T>,
+  checked: typeof strictProcess,
+  observe: StepObserver,
+): RunSpec<T> {
   const { system } = spec;
   const names = system.nodes.map(({ name }) => name);
   const freeze = new DeepFreeze();
   const nodes = system.nodes.map((node) => {
     // An ordinary program is not a pure function, and may mutate its own values.
     if (isSettling(node.process)) return node;
-    return withProcesses(node, (process) =>
-      strictProcess(process, { node: node.name, names, freeze, observe }),
-    );
+    return withProcesses(node, (process) => checked(process, { node: node.name, names, freeze, observe }));
   });
   return { ...spec, system: { ...system, nodes } };
 }
@@ -111,6 +125,31 @@ function strictProcess<T extends ProcessTypes>(
         [state, input],
         () => process.step(state, frozen(input), now, new FreezingOutbox(out, frozen)),
       ),
+  };
+}
+
+function freezingProcess<T extends ProcessTypes>(
+  process: Process<T>,
+  { node, names, freeze }: PurityContext,
+): NamedProcess<T> {
+  const frozen = <V>(value: V): V => freeze.of(value, node);
+  return {
+    timers: process.timers,
+    start(self, disk, incarnation, now, out) {
+      try {
+        return process.start(self, disk, incarnation, now, new FreezingOutbox(out, frozen));
+      } catch (error) {
+        throw isFrozenWrite(error) ? mutationError(node, 'starts', error) : error;
+      }
+    },
+    step(state, input, now, out) {
+      try {
+        return process.step(state, input, now, new FreezingOutbox(out, frozen));
+      } catch (error) {
+        if (!isFrozenWrite(error)) throw error;
+        throw mutationError(node, describeInput(input, process.timers, names), error);
+      }
+    },
   };
 }
 
