@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { twoPhaseCommit } from '../../examples/two-phase-commit.ts';
 import { explore } from './explore.ts';
 
@@ -14,6 +14,16 @@ it('explore returns the coverage of a search that found nothing', async () => {
   expect(part.isComplete).toBe(false);
   expect(part.depth).toBe(4);
   expect(whole.states).toBeGreaterThan(part.states);
+});
+
+it('explore logs the summary of an incomplete search, and nothing after a complete one', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const system = twoPhaseCommit({ impatient: false });
+  await explore(system, BOUNDS);
+  expect(warn).not.toHaveBeenCalled();
+  await explore(system, { ...BOUNDS, depth: 4 });
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('INCOMPLETE'));
 });
 
 it('explore throws the report of a violation', async () => {

@@ -9,7 +9,7 @@ import { readOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import type { TestLocation } from '../test-location.ts';
 import { TestMessage, testHost, textOf } from './test-host.ts';
-import { maskError } from '../../platform/secrets/secrets.ts';
+import { maskError, maskText } from '../../platform/secrets/secrets.ts';
 
 /** Options of {@link explore}, the same as those of the command `explore`. */
 export interface ExploreOptions extends SearchBounds {
@@ -25,7 +25,7 @@ export interface ExploreOptions extends SearchBounds {
   readonly seed?: number | string;
   /** Ids of the invariants to check. Default: all. */
   readonly properties?: readonly string[];
-  /** Whether the test fails unless every order within the bounds was checked. Default: false. */
+  /** Whether the test fails unless every order within the bounds was checked. Default: false, and it only logs that. */
   readonly requireComplete?: boolean;
 }
 
@@ -115,11 +115,9 @@ async function runSearch(
   const report = await runner.explore(request, testHost(message, subject.gate), subject);
   const { isComplete, states, depth: reached } = report.progress;
   const { unchecked } = report;
-  if (resultOf(searchVerdict(report), requireComplete) === 'passed') {
-    if (unchecked.length > 0)
-      console.warn(`explore: INCOMPLETE, because only seeds check ${unchecked.join(', ')}`);
-    return { isComplete, states, depth: reached, unchecked };
-  }
+  const verdict = searchVerdict(report);
   message.add(searchSummary(report, message.paint));
-  return message.text();
+  if (resultOf(verdict, requireComplete) !== 'passed') return message.text();
+  if (!verdict.isComplete) console.warn(maskText(message.text()));
+  return { isComplete, states, depth: reached, unchecked };
 }
