@@ -1,8 +1,10 @@
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { Scalar } from 'yaml';
+import type { Node, Scalar } from 'yaml';
 import type { Variables } from '../../../sim/index.ts';
 import type { YamlLocation } from '../../../sim/format/yaml/yaml-location.ts';
-import { childrenOf } from './key-in.ts';
+import { SETTINGS } from '../settings/table.ts';
+import { pathOf } from '../settings/values.ts';
+import { childrenOf, pathInFile, valueIn } from './key-in.ts';
 
 /**
  * Matches a variable as Go's `os.ExpandEnv` does: `$NAME`, `${NAME}`, or a single special character. `${}`
@@ -76,6 +78,14 @@ function valueOf(name: string, environment: Variables): string | undefined {
   return (
     TEMPORARY.map((each) => environment[each]).find((value) => value !== undefined && value !== '') ?? '/tmp'
   );
+}
+
+/** Returns the paths of the controller's settings whose values are among the given nodes. */
+export function settingsAmong(values: ReadonlySet<unknown>, root: Node): readonly string[] {
+  return [...SETTINGS.map(pathOf), ['controller', 'heartbeat', 'state_sync_interval']]
+    .map((path) => pathInFile(root, path))
+    .filter((path) => values.has(valueIn(root, ...path)))
+    .map((path) => path.join('.'));
 }
 
 /** Removes the given nodes from their mappings and lists, because their values are unknown. */

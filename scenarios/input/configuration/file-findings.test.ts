@@ -14,6 +14,24 @@ function findingsOf(text: string, use: 'check' | 'run' = 'check') {
   return parsed.ok ? fileFindings(parsed, use) : expect.unreachable(JSON.stringify(parsed.problems));
 }
 
+it.each([
+  ['cluster.electionTimeout', 'cluster: { dataDir: data, electionTimeout: $TIME }'],
+  [
+    'controller.heartbeat.base_timeout',
+    'cluster: { dataDir: data }\ncontroller: { heartbeat: { base_timeout: $TIME } }',
+  ],
+])('a check and a run are incomplete if the variable of %s is not set', (path, text) => {
+  for (const use of ['check', 'run'] as const)
+    expect(findingsOf(`${COMMON}${text}\n${WEB}`, use).filter(({ incomplete }) => incomplete)).toMatchObject([
+      { message: expect.stringContaining(`${path} is unknown`) as unknown },
+    ]);
+});
+
+it('a variable that is not set only warns if no setting depends on it', () => {
+  const findings = findingsOf(`${COMMON}cluster: { dataDir: $HOME/data }\n${WEB}`, 'run');
+  expect(findings.map(({ incomplete }) => incomplete)).toEqual([undefined]);
+});
+
 const withEvents = (keys: string) => `${MEMBER}events: { log: { ${keys} } }`;
 const SUBSCRIBED = 'subscriptions: [{ type: cluster }]';
 

@@ -15,12 +15,16 @@ const START = { line: 1, column: 1 };
  * excerpt, but it is an ordinary way to give settings to a run. A single controller's file is sound, but no run has one.
  */
 export function fileFindings(parsed: ParsedFile, use: 'check' | 'run'): readonly FileDiagnostic[] {
-  const { ignored, differences, faults, noEffect, start, isExcerpt, unchecked } = parsed;
+  const { ignored, differences, faults, noEffect, start, isExcerpt, unchecked, unknownSettings } = parsed;
   const assumesRest = isExcerpt && use === 'run';
   const missing = assumesRest ? [] : start.reasons.map((message) => ({ ...START, message }));
   const defects = [
     ...(noEffect === null ? [] : [noEffect]),
     ...missing,
+    ...unknownSettings.map((path) => ({
+      ...START,
+      message: `the value of ${path} is unknown, so its default applies: set its variable for this command`,
+    })),
     ...unreachableAddress(parsed),
     ...mistakesOf(faults),
   ];

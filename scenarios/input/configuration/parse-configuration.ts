@@ -10,7 +10,7 @@ import { checkConfiguration } from './check-configuration.ts';
 import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-schema.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
 import { keepLastKeys } from './duplicate-keys.ts';
-import { expandVariables, removeNodes } from './environment.ts';
+import { expandVariables, removeNodes, settingsAmong } from './environment.ts';
 import { normalizeIntegers } from './go-value.ts';
 import { noteIgnoredKeys } from './ignored-keys.ts';
 import { keyIn } from './key-in.ts';
@@ -57,6 +57,8 @@ export type ParsedConfiguration =
       readonly isExcerpt: boolean;
       /** The paths of the sections and keys that OpenZiti may read, and that were not checked. */
       readonly unchecked: readonly string[];
+      /** The paths of the settings that have their defaults, because their variables are not set. */
+      readonly unknownSettings: readonly string[];
       readonly server: ServerKeys;
       /**
        * Whether Lockstep's own live controller would start with this file, and if not, which required keys
@@ -121,6 +123,7 @@ export function parseConfiguration(
   if (!faults.some(({ path }) => path.endsWith('.address'))) checkApiAddress(root, faulty, incomplete);
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
   // Pass 3: from here on, a setting whose variable is unset counts as omitted.
+  const unknownSettings = settingsAmong(incomplete, root);
   removeNodes(incomplete, root);
   // Pass 4: read what depends on the `raft` section while it is still in the tree.
   const server = serverKeys(root);
@@ -147,6 +150,7 @@ export function parseConfiguration(
       noEffect: whyNoKeyApplies(configuration, root, notes),
       isExcerpt: keyIn(root, 'v') === undefined && keyIn(root, 'identity') === undefined,
       unchecked: uncheckedSections(root, unchecked),
+      unknownSettings,
       server,
       ...starts,
       // A value that breaks several rules is reported once.
