@@ -1,6 +1,6 @@
 import { cp, readFile, rename, writeFile } from 'node:fs/promises';
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { TestCluster } from '../../../core/raft/testing/test-cluster.ts';
 import { ELECTION, HEARTBEAT } from '../../../core/raft/types/timers.ts';
 import { recoverMember } from '../member/recover-member.ts';
@@ -101,6 +101,14 @@ it('an only voter logs a torn record, and serves again by itself', async () => {
       expect.stringMatching(/^dropped the last \d+ bytes of .*member.state/),
     );
   });
+});
+
+it('a member without a log warns its process of a torn record', async () => {
+  const local = await onlyVoter((content) => content.subarray(0, content.lastIndexOf('last')));
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => emitWarning.mockRestore());
+  await local.start('a', { log: undefined });
+  expect(emitWarning).toHaveBeenCalledWith(expect.stringContaining('dropped the last'));
 });
 
 it('an only voter with a damaged last record starts only after a recovery, which names the loss', async () => {

@@ -126,11 +126,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.network.disconnect();
       },
       onBlankContact: (node, knowsMember) => this.runtime.submit({ kind: 'contact', node, knowsMember }),
-      log: (level, line) => {
-        log(line);
-        // A second cluster halts nobody, and a member need not have a log.
-        if (level === 'WARNING') process.emitWarning(`startMember: ${line}`);
-      },
+      log: (level, line) => (level === 'WARNING' ? this.warn(line) : log(line)),
     });
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', this.admission, {
       refused: () => {
@@ -282,13 +278,19 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.certificates.start();
   }
 
+  /** Reports a danger to the data that halts nobody. It is also a warning of the process, because a member need not have a log. */
+  private warn(line: string): void {
+    this.settings.log?.(line);
+    process.emitWarning(`startMember: ${line}`);
+  }
+
   private async openFolder(): Promise<StateFolder<MemberDurable<Batched<M>>>> {
     const path = resolve(this.settings.folder);
     const folder = await StateFolder.open(
       path,
       this.identity.uri,
       memberState<Batched<M>>(this.checked.options),
-      (line) => this.settings.log?.(line),
+      (line) => this.warn(line),
     );
     const { image } = folder.state;
     try {
@@ -326,11 +328,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       isIdle: () => this.runtime.isIdle,
       resume: () => this.runtime.submit({ kind: 'resume' }),
       log,
-      warn: (text) => {
-        const line = `${text} (docs/real-machines/raft.md)`;
-        log(line);
-        process.emitWarning(`startMember: ${line}`);
-      },
+      warn: (text) => this.warn(`${text} (docs/real-machines/raft.md)`),
       halt: (reason) => this.runtime.halt(reason),
     };
   }

@@ -1,5 +1,6 @@
-import { closeSync, constants, fstatSync, openSync, readSync, writeSync } from 'node:fs';
+import { closeSync, constants, fchmodSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
 import { toExactJson } from '../encoding/exact-json.ts';
+import { PRIVATE_FILE } from '../storage/durable-folder.ts';
 import type { RecordedStep } from './recorded-step.ts';
 
 const NEWLINE = 0x0a;
@@ -15,15 +16,18 @@ export class RecordingFile {
   private isOpen = true;
 
   /**
-   * Opens a recording file for appending, and creates it if necessary. `failed` is called once if a later
-   * write fails, for example on a full disk. The controller then continues without recording.
+   * Opens a recording file for appending, and creates it if necessary. An existing file becomes private too, because it
+   * gets the store's data. `failed` is called once if a later write fails, for example on a full disk.
+   * The controller then continues without recording.
    *
-   * @throws {Error} a system error if the file cannot be opened
+   * @throws {Error} a system error if the file cannot be opened, or made private
    */
   constructor(path: string, failed: (error: Error) => void) {
     this.failed = failed;
-    this.file = openSync(path, constants.O_RDWR | constants.O_CREAT | constants.O_APPEND, 0o600);
-    const { size } = fstatSync(this.file);
+    this.file = openSync(path, constants.O_RDWR | constants.O_CREAT | constants.O_APPEND, PRIVATE_FILE);
+    const stats = fstatSync(this.file);
+    const { size } = stats;
+    if (stats.isFile() && (stats.mode & 0o077) !== 0) fchmodSync(this.file, PRIVATE_FILE);
     const last = Buffer.alloc(1);
     if (size > 0) readSync(this.file, last, 0, 1, size - 1);
     // A line that was truncated by a crash is terminated, so that it does not merge with the next one.

@@ -1,7 +1,8 @@
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { readRecording } from './read-recording.ts';
 import type { RecordedStep } from './recorded-step.ts';
 import { RecordingFile } from './recording-file.ts';
@@ -45,6 +46,13 @@ async function found(): Promise<readonly number[]> {
 }
 
 describe('a recording', () => {
+  it.runIf(ON_LINUX)('makes an existing file private before it writes data to it', () => {
+    writeFileSync(path, '');
+    chmodSync(path, 0o644);
+    recorded(first);
+    expect(statSync(path).mode & 0o777).toBe(0o600);
+  });
+
   it('drops a line truncated by a crash, and continues with the next process start', async () => {
     recorded(first, step(2), step(3));
     const cut = JSON.stringify(step(4)).slice(0, -5);
