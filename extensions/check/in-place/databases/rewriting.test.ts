@@ -80,6 +80,7 @@ describe('the statements of PostgreSQL', () => {
     'grant execute on function dblink(text) to app; select my_dblink(), dblink_get_pkey()',
     'update my_pg_database set a = 1; update pg_databases set a = 1',
     'copy items from stdin; select * from program',
+    "copy (select * from items where id similar to 'a%') to stdout; copy items from '/items.csv'",
     "do $$ begin create trigger t after insert on a execute function s.f(); comment on table a is 'in database order'; end $$",
     "do $$ begin grant execute on function f to app; insert into notes values ('drop owned'); end $$",
     'drop role guest; drop user mapping for app server s',
@@ -106,6 +107,8 @@ describe('the statements of PostgreSQL', () => {
     'import foreign schema a from server s into b',
     'create subscription s',
     "copy items to program 'cat'",
+    "copy items to '/exports/items.csv'",
+    "select lo_export(1, '/exports/a')",
     'reassign owned by app to guest',
     "update pg_database set datallowconn = false where true or datname = 'a'",
     'delete from pg_catalog.pg_db_role_setting',
@@ -141,7 +144,18 @@ describe('the statements of PostgreSQL', () => {
     await rewrite(
       'revoke all on tablespace t from a; alter role a in database b reset all; drop user mapping for a server s',
     );
-    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM', 'REVOKE']);
+    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM', 'REVOKE ON TABLESPACE']);
+  });
+  it.each([
+    ["select pg_drop_replication_slot('a')", ['pg_drop_replication_slot()']],
+    ["comment on role a is 'b'", ['COMMENT ON ROLE']],
+    ['drop database a; create database a; grant all on database a to b', []],
+    ['select pg_terminate_backend(1)', []],
+    ["do $$ begin execute 'create database a'; end $$", []],
+  ])('are named if experiments may not send them, unless they reach only copies: %s', async (sql, names) => {
+    passed.length = 0;
+    await rewrite(sql);
+    expect(passed).toEqual(names);
   });
 });
 
@@ -298,6 +312,16 @@ describe('the statements of MariaDB', () => {
     passed.length = 0;
     await rewrite(sql);
     expect(passed).toEqual(expected);
+  });
+
+  it.each([
+    ['reset master', ['RESET']],
+    ["select 1 into outfile '/exports/a'", ['INTO OUTFILE']],
+    ["drop database a; prepare s from 'create database a'", []],
+  ])('are named if experiments may not send them, unless they reach only copies: %s', async (sql, names) => {
+    passed.length = 0;
+    await rewrite(sql);
+    expect(passed).toEqual(names);
   });
 
   it('are refused for a change of a system database, even with a global assignment', () =>

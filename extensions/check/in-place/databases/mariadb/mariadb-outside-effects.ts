@@ -4,7 +4,6 @@ import type { Statement, Syntax } from '../../../../programs/api/sql.ts';
 import { encodeQuery } from '../../../../programs/api/mariadb.ts';
 import { blockedText, outsideStatement } from '../outside-effects.ts';
 import type { Substitute } from '../outside-effects.ts';
-import { globalScope } from './mariadb-statements.ts';
 
 /** The statements that act on the whole server. */
 const VERBS = [
@@ -36,6 +35,19 @@ export function outsideEffectOf(statement: Statement): string | undefined {
     .flatMap((at) => statementsOf(statement.value(at), statement.syntax))
     .map((inner) => outsideEffectOf(inner))
     .find((command) => command !== undefined);
+}
+
+/** The first server-wide scope among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
+function globalScope(statement: Statement): string | undefined {
+  const isAssigned = (scope: number): boolean => {
+    const variable = statement.is('.', scope + 1) ? scope : scope + 1;
+    return statement.is('=|:=|:', statement.lastPart(variable) + 1);
+  };
+  return statement
+    .afterEach(statement.hasVerb('set') ? 'set|, @? @?' : 'set @ @')
+    .filter(isAssigned)
+    .map((at) => statement.name(at))
+    .find((name) => ['global', 'persist', 'persist_only'].includes(name));
 }
 
 /** Replaces a query or an execution of such a command by a query that fails. */

@@ -17,6 +17,7 @@ import {
   usedDatabases,
 } from './mariadb-names.ts';
 import type { KnownDatabases } from './mariadb-names.ts';
+import { outsideEffectOf } from './mariadb-outside-effects.ts';
 
 /** What the rewriting of statements needs from their server. */
 export interface MariadbContext extends KnownDatabases {
@@ -199,8 +200,6 @@ export class MariadbRewriter {
       context.refuse(`${removal.command} for ${user}, an account with privileges`);
     const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
     if (serverWide !== undefined) return context.passedOn(statement.spelling(serverWide));
-    const scope = globalScope(statement);
-    if (scope !== undefined) context.passedOn(`SET ${scope.toUpperCase()}`);
     if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
     if (isServerWideGrant(statement)) context.passedOn(statement.spelling('grant|revoke'));
     if (statement.hasVerb('grant|revoke')) return;
@@ -212,6 +211,9 @@ export class MariadbRewriter {
       context.refuse('a table whose engine connects to a server');
     if (this.changesSystemDatabase(statement, tables))
       context.refuse('a statement that changes a system database such as mysql');
+    const isConfined = changedDatabases(statement).length + dynamicTexts(statement).length > 0;
+    const command = isConfined ? undefined : outsideEffectOf(statement);
+    if (command !== undefined) context.passedOn(command);
   }
 
   private changesSystemDatabase(statement: Statement, tables: readonly TableReference[]): boolean {
@@ -235,19 +237,6 @@ export class MariadbRewriter {
       (this.isInSystemDatabase && (written.length === 0 || statement.has('rename')))
     );
   }
-}
-
-/** The first server-wide scope among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
-export function globalScope(statement: Statement): string | undefined {
-  const isAssigned = (scope: number): boolean => {
-    const variable = statement.is('.', scope + 1) ? scope : scope + 1;
-    return statement.is('=|:=|:', statement.lastPart(variable) + 1);
-  };
-  return statement
-    .afterEach(statement.hasVerb('set') ? 'set|, @? @?' : 'set @ @')
-    .filter(isAssigned)
-    .map((at) => statement.name(at))
-    .find((name) => ['global', 'persist', 'persist_only'].includes(name));
 }
 
 /** The position of each expression whose value the server runs as a statement. */

@@ -26,7 +26,7 @@ export function outsideEffectOf(statement: Statement): string | undefined {
   if (verb !== undefined && !statement.has('user mapping for|if')) return statement.spelling(verb);
   if (statement.hasVerb('grant|revoke') && !statement.has('on')) return statement.spelling('grant|revoke');
   if (statement.hasVerb('grant|revoke|comment|security') && statement.has(SHARED_OBJECT))
-    return statement.spelling(SHARED_OBJECT);
+    return `${statement.spelling('grant|revoke|comment|security')} ${statement.spelling(SHARED_OBJECT)}`;
   if (statement.is('copy') && (statement.has('from|to program') || hasStringAfter(statement, 'to')))
     return 'COPY with a file or a program';
   const call = statement.afterEach('(').find((at) => FUNCTION.test(statement.name(at - 2)));

@@ -8,6 +8,7 @@ import {
 import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
 import { CopyRefusal, beyondCopy } from '../database-server.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
+import { outsideEffectOf } from './postgres-outside-effects.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
 
 /** What the rewriting of a connection's statements needs from its server. */
@@ -39,7 +40,7 @@ const LISTS_DATABASES = /^pg_(?:database|stat_\w+)$/;
 /** The catalog tables that all databases of a server share. */
 const SHARED_CATALOG =
   /^pg_(?:database|db_role_setting|authid|auth_members|tablespace|shdepend|shdescription|shseclabel|parameter_acl|subscription)$/;
-const SERVER_WIDE = ['create|alter|drop role|user|group|tablespace', 'alter system'];
+const SIGNAL_FUNCTION = /^pg_(?:terminate|cancel)_backend$/;
 const REMOTE_FUNCTION = /^dblink(?:_exec|_connect|_connect_u)?$/;
 /** The phrases that the name of a database follows in a fragment of dynamic SQL. */
 const BEFORE_DATABASE = 'alter|on|in database';
@@ -75,6 +76,7 @@ class BatchRewrite {
     await this.refuseOwnedObjects(statement);
     await this.refuseKeptRoles(statement);
     refuseOtherConnections(statement);
+    refuseFileWrites(statement);
     for (const at of changedDatabases(statement)) await this.rename(statement, at, 'forChange');
     for (const at of [...qualifyingDatabases(statement, tables), ...databaseArguments(statement)])
       await this.rename(statement, at, 'forLookup');
@@ -86,7 +88,7 @@ class BatchRewrite {
     this.limitSignals(statement);
     await this.rewriteCode(statement);
     const command = serverWideCommand(statement);
-    if (command !== null) this.context.passedOn(command);
+    if (command !== undefined) this.context.passedOn(command);
   }
 
   private async rename(statement: Statement, at: number, mapping: 'forChange' | 'forLookup'): Promise<void> {
@@ -144,7 +146,7 @@ class BatchRewrite {
   /** Turns the id of any process other than the tests' own sessions into null, for which these functions do nothing. */
   private limitSignals(statement: Statement): void {
     const own = `array(select pid from pg_stat_activity where datname like '${this.context.prefix}%' and application_name <> '${APPLICATION_NAME}' order by 1)`;
-    for (const at of callsOf(statement, /^pg_(?:terminate|cancel)_backend$/)) {
+    for (const at of callsOf(statement, SIGNAL_FUNCTION)) {
       const end = statement.tokens[statement.endOfArgument(at)];
       if (end === undefined) continue;
       this.replacements.set(statement.token(at - 1), `((${own})[array_position(${own}, (`);
@@ -242,6 +244,14 @@ function refuseOtherConnections(statement: Statement): void {
   if (statement.hasVerb('copy') && statement.has('from|to program')) throw beyondCopy('COPY with a program');
 }
 
+/** The server runs outside the view, so it would replace a real file. */
+function refuseFileWrites(statement: Statement): void {
+  const toFile = statement.afterEach('to').some((at) => statement.tokens[at]?.kind === 'string');
+  if (statement.hasVerb('copy') && toFile && !statement.has('to|from stdout|stdin'))
+    throw beyondCopy('COPY to a file');
+  if (callsOf(statement, /^lo_export$/).length > 0) throw beyondCopy('lo_export');
+}
+
 /** Whether a statement runs a text as SQL. `EXECUTE` also names a privilege, and the function of a trigger. */
 function runsDynamicSql(statement: Statement): boolean {
   const [trigger = Infinity] = statement.afterEach('create or? replace? constraint|event? trigger');
@@ -286,12 +296,12 @@ function refuseDynamicNames(code: readonly Statement[]): void {
   }
 }
 
-/** The name of a statement that changes roles or settings for all databases, or null for any other. */
-function serverWideCommand(statement: Statement): string | null {
-  if (statement.hasVerb('grant|revoke') && (!statement.has('on') || statement.has('on tablespace|parameter')))
-    return statement.hasVerb('grant') ? 'GRANT' : 'REVOKE';
-  const phrase = SERVER_WIDE.find((each) => statement.hasVerb(each));
-  return phrase === undefined || statement.has('in database') || statement.has('user mapping')
-    ? null
-    : statement.spelling(phrase);
+/** Names the command in a statement that acts outside its database even after the rewriting. Code is rewritten by itself. */
+function serverWideCommand(statement: Statement): string | undefined {
+  const isConfined =
+    changedDatabases(statement).length + callsOf(statement, SIGNAL_FUNCTION).length > 0 ||
+    statement.hasVerb('drop|reassign owned') ||
+    statement.is('do') ||
+    isExecuted(statement, statement.tokens.length - 1);
+  return isConfined ? undefined : outsideEffectOf(statement);
 }

@@ -1,11 +1,10 @@
 import { encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
 import { Refusal, beyondCopy } from '../database-server.ts';
+import { outsideEffectOf } from './redis-outside-effects.ts';
 
 /** These commands reach beyond the selected database, evict its keys, or end the connections of other programs. */
 const UNSAFE_COMMAND =
   /^(?:(?:swapdb|move|migrate|reset|shutdown|debug|replicaof|slaveof|failover|sentinel) |cluster (?:slots|shards|nodes)|client (?:kill|pause)|function flush)/i;
-const SERVER_WIDE =
-  /^(?:config (?:set|rewrite)|acl (?:setuser|deluser|load)|script flush|function (?:load|delete|restore)|module (?:un)?load)\b/i;
 const SCRIPT_COMMAND = /^(?:eval|script|function)/i;
 const UNSAFE_SCRIPT =
   /call\s*[({]\s*(?:['"]|\[\[)(select|flushall|swapdb|move|migrate|copy(?=[^)]*['"]db['"]))['"\]]/i;
@@ -58,8 +57,8 @@ export async function rewriteCommand(unit: Buffer, context: RedisContext): Promi
   const verb = args[0]?.toUpperCase() ?? '';
   const unsafe = unsafePartOf(verb, args);
   if (unsafe !== undefined) throw beyondCopy(`Redis's ${unsafe.trim().toUpperCase()}`);
-  const [serverWide] = SERVER_WIDE.exec(`${verb} ${args[1]}`) ?? [];
-  if (serverWide !== undefined) context.passedOn(serverWide.toUpperCase());
+  const serverWide = outsideEffectOf(verb, args[1]);
+  if (serverWide !== undefined) context.passedOn(serverWide);
   const selected = selectedBy(args);
   if (selected !== null) return encodeCommand([verb, String(await context.select(selected))]);
   if (verb === 'FLUSHALL') return encodeCommand(['EVAL', FLUSH, '0', ...context.flushAll().map(String)]);

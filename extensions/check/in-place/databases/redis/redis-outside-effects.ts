@@ -90,8 +90,13 @@ export class RedisConfinement {
   private blockedBy(verb: string, args: readonly string[]): string | undefined {
     if (verb === 'FLUSHALL' && this.isDisposable) return verb;
     if (verb === 'COPY' && args.slice(2).some((option) => /^db$/i.test(option))) return 'COPY with DB';
-    return BLOCKED.exec(`${verb} ${args[0]?.slice(0, 40) ?? ''} `)?.[0].toUpperCase();
+    return outsideEffectOf(verb, args[0]);
   }
+}
+
+/** Names a command whose effect may be outside its database, given its first argument. */
+export function outsideEffectOf(verb: string, first = ''): string | undefined {
+  return BLOCKED.exec(`${verb} ${first.slice(0, 40)} `)?.[0].toUpperCase();
 }
 
 function confineScript(script: string, args: readonly string[]): Substitute | null {
