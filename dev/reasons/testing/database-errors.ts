@@ -28,7 +28,20 @@ export const paused = (app = "program('./app.mjs')"): string =>
 const RACY = { ...SCHEMA, 'app.mjs': withDatabase(signUp(INSERT)) };
 const says = 'duplicate key value violates unique constraint';
 
+const SELECT = "await db.query('select 1');";
+
 export const GAPS: Record<string, Case> = {
+  'a single connection that is never released, but not one that is kept from the start': {
+    wrong:
+      "...serviceOf(program('./app.mjs'), { db: postgres({ schema: './schema.sql' }) }), faults: [], duration: '10s'",
+    files: {
+      ...SCHEMA,
+      'app.mjs': withDatabase(`${SELECT} if ((db.count = (db.count ?? 0) + 1) === 8) await db.connect();`),
+    },
+    rightFiles: { 'app.mjs': withDatabase(`await (db.kept ??= db.connect()); ${SELECT}`) },
+    seeds: 1,
+    says: 'one connection was taken and never released',
+  },
   'a duplicate key that the service does not handle': {
     wrong: paused(),
     files: RACY,

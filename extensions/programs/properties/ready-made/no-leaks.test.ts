@@ -52,6 +52,20 @@ it.each<[string, (parts: ReturnType<typeof system>) => unknown, number, string?]
   expect(parts.world.exercised).toEqual(exercised);
 });
 
+it.each([
+  ['before the faults', 1, false],
+  ['only during the faults', 0, true],
+])('doubts one kept connection if its pool had none checked out %s: %i', (_name, doubts, hasFault) => {
+  const { world, ann, query } = system();
+  const pool = ann.pool(query());
+  pool._idle.push({ client: pool._clients[0] });
+  if (hasFault) world.emit('onFault', { kind: 'pause', node: 'db' }, false);
+  world.exchange(ANN, {});
+  pool._idle.pop();
+  expect(world.end().violation).toBeNull();
+  expect(world.claims.filter(({ severity }) => severity === 'gap')).toHaveLength(doubts);
+});
+
 it('checks 50 s after the last request of the workload', () => {
   const { world, query } = system();
   query('begin');

@@ -1,10 +1,18 @@
+import { missed } from '../../../../sim/checks/property/claim.ts';
 import { formatCount } from '../../../../sim/format/text/number-format.ts';
-import type { ProcessTypes, PropertyWithWorkload, WorldView, Micros } from '../../../../sim/index.ts';
+import type {
+  ProcessTypes,
+  PropertyWithWorkload,
+  Reporter,
+  WorldView,
+  Micros,
+} from '../../../../sim/index.ts';
 import { expectKnown } from '../../../../sim/primitives/values/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { growingConnections } from '../connection-growth.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
+import { isBehindSilence } from '../silent-connections.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { DeadlineOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
@@ -26,8 +34,9 @@ const CONNECTION = 'no-leaked-connection';
 
 /**
  * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
- * and every connection is back in its pool. A pool without waiting callers may keep one connection checked out, as a
- * listener or an advisory lock needs. Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
+ * and every connection is back in its pool. A pool without waiting callers may keep connections for listeners and advisory
+ * locks, and one more. That one makes the result incomplete if the pool had none checked out at some request before the faults.
+ * Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
  * Whatever has opened them, connections whose number grows from one quiet period to the next make the result incomplete.
  *
  * ```ts
@@ -64,6 +73,12 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
       /** The connections that were closed but still checked out when the quiet period ended. */
       let closedBefore: ReadonlySet<object> = new Set();
 
+      /** The pools that have had no connection checked out at a request before the first fault, and so keep none from their start. */
+      const emptied = new Set<string>();
+      let hasFault = false;
+      const leaksAmong = (idle: readonly OpenSession[]): readonly Leak[] =>
+        leakedConnections(view, report, idle, closedBefore, emptied);
+
       const check = (id: string, hasInspected: boolean, leaks: readonly Leak[]): void => {
         if (hasInspected) report.exercise(id);
         else report.nothingToCheck?.(id);
@@ -86,17 +101,22 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
         // Connections that grow in number earn no tick.
         const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
         const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
-        check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
+        check(CONNECTION, isCounted, leaksAmong(unusedAmong(view, idle)));
       };
       /** Whether the check can still find a leak: by then, a session must have been idle for the whole quiet period. */
       const hasSuspects = (): boolean => {
         const idle = idleSessions(view, quiet.length - (checkAt - view.now));
-        return leakedTransactions(view, idle).length + leakedConnections(view, idle, closedBefore).length > 0;
+        return leakedTransactions(view, idle).length + leaksAmong(idle).length > 0;
       };
 
       return {
+        onFault: () => void (hasFault = true),
         onRequest(_node, _id, _body, origin) {
-          if (origin < 0 && !time.isOver) time.restart();
+          if (origin >= 0 || time.isOver) return;
+          time.restart();
+          for (const program of hasFault ? [] : runningPrograms(view))
+            for (const [position, { checkedOut }] of poolsOf(program).entries())
+              if (checkedOut.length === 0) emptied.add(`${program.kernel.self} ${position}`);
         },
         onWake() {
           for (const wait of waits) wait.onWake();
@@ -160,8 +180,10 @@ function leakedTransactions(view: View, idle: readonly OpenSession[]): readonly 
 
 function leakedConnections(
   view: View,
+  report: Reporter,
   idle: readonly OpenSession[],
   closedBefore: ReadonlySet<object>,
+  emptied: ReadonlySet<string>,
 ): readonly Leak[] {
   return runningPrograms(view).flatMap((program) =>
     poolsOf(program).flatMap(({ name, checkedOut, waiting }, position): Leak | [] => {
@@ -172,8 +194,13 @@ function leakedConnections(
         );
       const closed = checkedOut.filter((each) => closedBefore.has(each));
       const unused = checkedOut.filter((each) => sessionOf(each) !== undefined);
-      // A program may keep one connection for itself.
-      const allowed = waiting > 0 ? 0 : 1;
+      // A program may keep one connection for itself. If it has not done so from its start, only its author knows whether it does.
+      const isDoubtful =
+        unused.length === 1 &&
+        waiting + closed.length === 0 &&
+        emptied.has(`${node} ${position}`) &&
+        !isBehindSilence(view, node);
+      let allowed = waiting > 0 || isDoubtful ? 0 : 1;
       const [first] = unused.length > allowed ? unused.map(sessionOf) : [];
       if (closed.length === 0 && first === undefined) return [];
       const what =
@@ -185,6 +212,18 @@ function leakedConnections(
       return {
         subject: checkedOut,
         isOverdue: true,
+        ...(isDoubtful && {
+          suspect: () =>
+            report.claim?.({
+              ...missed(
+                `the ${name} pool of ${view.name(node)}`,
+                'from which one connection was taken and never released, like a leak',
+                'Release it on every path. If the program is meant to keep it, take it at the start.',
+              ),
+              property: CONNECTION,
+            }),
+          setAside: () => void (allowed = 1),
+        }),
         lasts: () => !program.hasTerminated && (stillOut(closed) > 0 || stillOut(unused) > allowed),
         violation: (waited) => ({
           node,
