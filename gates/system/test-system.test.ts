@@ -15,7 +15,7 @@ it('each run of a gate refuses a change of a saved value, and names its file', a
     step: (state) => state,
   };
   const system = defineSystem({ nodes: { a }, faults: [], properties: [always('all is well', () => true)] });
-  await expect(resultOf(system, system.generate(1))).rejects.toMatchObject({
+  await expect(resultOf(system, system.generate(1)).then(({ hash }) => hash)).rejects.toMatchObject({
     message: expect.stringContaining('a changes a value in place when it starts') as unknown,
     position: { file: 'gates/system/test-system.test.ts' },
   });

@@ -103,7 +103,7 @@ it.each([1, 2])(
 it.each(['out.save(state.list);', 'out.send(0, state.list);'])(
   'a run that no campaign repeats refuses a change of the value in %s',
   async (effect) => {
-    working(`${effect} state.list.push(1);`);
+    working(`if (input.kind === 'timer') { ${effect} state.list.push(1); }`);
     const backend = await createBackend(sandbox.host()).backendFor('./my.ts', null);
     const scenario = backend.open('./my.ts', {
       nodes: null,
@@ -111,7 +111,11 @@ it.each(['out.save(state.list);', 'out.send(0, state.list);'])(
       config: null,
       properties: null,
     });
-    await expect(scenario.prepare(1, true).run(noInterrupt)).rejects.toMatchObject({
+    const hash = scenario
+      .prepare(1, true)
+      .run(noInterrupt)
+      .then(({ result }) => result.hash);
+    await expect(hash).rejects.toMatchObject({
       message: expect.stringContaining(
         'a changes a value in place when it handles its timer work',
       ) as unknown,
