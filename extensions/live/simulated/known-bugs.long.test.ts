@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
-import { basename } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { authorizesAnonymousSessions } from '../../programs/node/tls/resumption-rules.ts';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
@@ -15,40 +16,57 @@ const SEEDS_PER_WEIGHT = 10;
 
 const CAMPAIGN = ['--until-failure', '--no-shrink', '--jobs', '1', '--json'];
 
-it.for(KNOWN_BUGS)(
-  'seeds find the known bug $id',
-  { timeout: 3_600_000 },
-  async ({ id, system, property, family = [property], settings = {} }, { annotate, skip }) => {
-    skip(
-      id === 'anonymous-session' && !authorizesAnonymousSessions(),
-      'this Node refuses such sessions itself',
-    );
-    const theme = THEMES[String(settings.theme)];
-    const [node, ...argv] = commandLine(
-      '--system',
-      system,
-      '--mutant',
-      id,
-      // Another symptom of the bug must not end the search.
-      '--properties',
-      family.join(','),
-      '--out',
-      temporaryProject({}),
-      ...(basename(system) === 'controllers.ts'
-        ? ['--set', `watched=${Number(WATCHED_PROPERTIES.includes(property))}`]
-        : []),
-      ...Object.entries(settings).flatMap(([key, value]) => ['--set', `${key}=${value}`]),
-      '--seeds',
-      `1..${theme === undefined ? SEEDS : SEEDS_PER_WEIGHT * theme.weight}`,
-      ...CAMPAIGN,
-    );
-    const output = await new Promise<string>((resolve) => {
-      execFile(node, argv, (_error, stdout) => resolve(stdout));
-    });
-    const { failures } = JSON.parse(output) as {
-      failures: { seed: number; violation: { property: string } }[];
-    };
-    expect(family).toContain(failures[0]?.violation.property);
-    await annotate(`found by seed ${failures[0].seed}`);
-  },
-);
+/** The seed that last found each bug. It is tried first, so an outdated one only costs time. `--update` rewrites the file. */
+const LAST_FOUND = join(import.meta.dirname, 'testing/bugs/last-found.json');
+
+function lastFound(): Record<string, number> {
+  return JSON.parse(readFileSync(LAST_FOUND, 'utf8'));
+}
+
+/** Returns the first failure of a range of seeds with a known bug. */
+async function firstFailure(
+  { id, system, property, family = [property], settings = {} }: (typeof KNOWN_BUGS)[number],
+  seeds: string,
+): Promise<{ seed: number; violation: { property: string } } | undefined> {
+  const [node, ...argv] = commandLine(
+    '--system',
+    system,
+    '--mutant',
+    id,
+    // Another symptom of the bug must not end the search.
+    '--properties',
+    family.join(','),
+    '--out',
+    temporaryProject({}),
+    ...(basename(system) === 'controllers.ts'
+      ? ['--set', `watched=${Number(WATCHED_PROPERTIES.includes(property))}`]
+      : []),
+    ...Object.entries(settings).flatMap(([key, value]) => ['--set', `${key}=${value}`]),
+    '--seeds',
+    seeds,
+    ...CAMPAIGN,
+  );
+  const output = await new Promise<string>((resolve) => {
+    execFile(node, argv, (_error, stdout) => resolve(stdout));
+  });
+  return JSON.parse(output).failures[0];
+}
+
+it.for(KNOWN_BUGS)('seeds find the known bug $id', { timeout: 3_600_000 }, async (bug, { skip }) => {
+  const { id, system, property, family = [property], settings } = bug;
+  skip(
+    id === 'anonymous-session' && !authorizesAnonymousSessions(),
+    'this Node refuses such sessions itself',
+  );
+  const theme = THEMES[String(settings?.theme)];
+  const lastSeed = theme === undefined ? SEEDS : SEEDS_PER_WEIGHT * theme.weight;
+  const key = `${basename(system, '.ts')}/${id}`;
+  const seed = Math.min(lastFound()[key] ?? 1, lastSeed);
+
+  const failure =
+    (await firstFailure(bug, `${seed}..${lastSeed}`)) ?? (await firstFailure(bug, `1..${seed}`));
+
+  expect(family).toContain(failure?.violation.property);
+  if (expect.getState().snapshotState.snapshotUpdateState === 'all')
+    writeFileSync(LAST_FOUND, `${JSON.stringify({ ...lastFound(), [key]: failure.seed }, null, 2)}\n`);
+});
