@@ -1,7 +1,8 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
+import type { Claim } from '../../sim/index.ts';
 import { facts } from '../terminal/columns.ts';
 import type { Paint } from '../terminal/paint.ts';
-import { outcomeLabel } from '../verdict/verdict-texts.ts';
+import { formatClaims, outcomeLabel } from '../verdict/verdict-texts.ts';
 import { resultOf, claimsOf, verdictOf } from '../verdict/verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { missedLines } from './coverage-report.ts';
@@ -23,12 +24,15 @@ export interface ChangeSummary {
   };
   /** The outermost changed points that no run has reached. */
   readonly missed: readonly ListedPoint[];
+  /** What the runs have left unchecked, whatever other runs do. */
+  readonly gaps: readonly Claim[];
   readonly realMs: number;
 }
 
 /** Returns the verdict on a change. A changed branch that has not run leaves it undecided. */
-export function changeVerdict({ files, runs, missed }: ChangeSummary): Verdict {
+export function changeVerdict({ files, runs, missed, gaps }: ChangeSummary): Verdict {
   return verdictOf([
+    ...gaps,
     ...claimsOf('untested', files === 0 || runs.stored + runs.seeds === 0 ? ['the change'] : []),
     ...claimsOf('gap', missed.length > 0 ? ['some changed branches'] : []),
   ]);
@@ -49,7 +53,7 @@ export function changeDocument(summary: ChangeSummary, requiresComplete: boolean
 
 /** Formats the result of `--changed`. Its first line is the verdict. */
 export function changeReport(summary: ChangeSummary, paint: Paint): string[] {
-  const { change, files, functions, runs, missed } = summary;
+  const { change, files, functions, runs, missed, gaps } = summary;
   const label = outcomeLabel(changeVerdict(summary).outcome, paint);
   if (files === 0) return [`${label}  ${change} has no changed line of code`];
   const reached = missed.length === 0 ? ', of which every changed branch has run' : '';
@@ -81,6 +85,7 @@ export function changeReport(summary: ChangeSummary, paint: Paint): string[] {
   return [
     `${label}  ${change}: no failure in ${formatCount(runs.stored + runs.seeds, 'run')}`,
     ...facts(rows, paint.dim),
+    ...(gaps.length === 0 ? [] : ['', paint.bold('Not checked'), ...formatClaims(gaps)]),
     ...(missed.length === 0
       ? []
       : ['', paint.bold('Changed code that no run has reached'), ...missedLines(missed, paint)]),

@@ -81,6 +81,13 @@ it('a changed branch that no run reaches makes the result incomplete', async () 
   expect(project.stdout).toMatch(/^INCOMPLETE[^]*counter\.ts\n +8 +never true +count > 1e9\n$/);
 });
 
+it('a run that has left something unchecked makes the result incomplete', async () => {
+  const system = SYSTEM.replace('faults: [],', "faults: [], untested: ['the backup'],");
+  project.write({ 'counter.ts': counter({ add: 'count + 2' }), 'system.ts': system });
+  await changed();
+  expect(project.stdout).toMatch(/^INCOMPLETE[^]*the backup/);
+});
+
 it('leaves out the runs that have not reached the changed function before', async () => {
   project.write({ 'counter.ts': counter({ reset: 'count - count' }) });
   await changed();

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { PointTally, coverageSummary, runVerdict } from '../../reports/index.ts';
 import type { ChangeSummary, Seed } from '../../reports/index.ts';
 import { isExclusion } from '../../sim/checks/property/property-selection.ts';
+import type { Claim } from '../../sim/index.ts';
 import { openSystemOf } from '../backend/expect-mutants.ts';
 import type { ChangeRequest, RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
@@ -71,6 +72,7 @@ export async function testChange(
     return coverageSummary(coverage, changedPoints(coverage.points, change, host.directory)).missed;
   };
   const counts = { stored: 0, seeds: 0, unfit: 0 };
+  const gaps = new Map<string, Claim>();
 
   /** Returns null for a stored scenario of another system, or one that the options do not fit. */
   async function open({ scenario: path, seed }: CandidateRun): Promise<OpenRun | null> {
@@ -118,6 +120,7 @@ export async function testChange(
       });
       if (runVerdict(report).outcome === 'violated')
         return { options, seed, passed: counts.stored + counts.seeds };
+      for (const gap of runVerdict({ ...report, isShard: true }).undecided) gaps.set(gap.text, gap);
       counts[candidate.seed === undefined ? 'stored' : 'seeds'] += 1;
       if (reached === undefined) continue;
       tally.add(reached);
@@ -137,6 +140,7 @@ export async function testChange(
     functions: functionsIn(tally.coverage.points).size,
     runs: { ...counts, omitted: candidates.length - counts.stored - counts.seeds - counts.unfit },
     missed: missed(),
+    gaps: [...gaps.values()],
     realMs: host.clock() - start,
   };
 }
