@@ -93,15 +93,21 @@ it
   ]);
 });
 
-it.runIf(ON_LINUX)(
-  'lets Yarn fetch a git dependency only in a view, because it packs that with its scripts',
-  async () => {
-    const lock = 'a:\n  resolution: "a@https://example.com/a.git#commit=cabb19f"\n';
-    expect(await callsFor({ 'yarn.lock': lock, '.yarnrc.yml': '' })).toEqual([
-      'view: development yarn install --immutable',
-    ]);
-  },
-);
+it
+  .runIf(ON_LINUX)
+  .each<ProjectTree>([
+    { 'yarn.lock': 'a:\n  resolution: "a@https://example.com/a.git#commit=cabb19f"\n', '.yarnrc.yml': '' },
+    { 'yarn.lock': 'a:\n  resolved "git+ssh://git@example.com/a.git#cabb19f"\n' },
+    { 'yarn.lock': '', '.yarnrc.yml': 'plugins:\n  - path: after-install.cjs\n' },
+    { 'pnpm-lock.yaml': '', '.pnpmfile.cjs': '' },
+  ])('downloads nothing outside a view if that would run the code of %j', async (tree) => {
+  expect(await callsFor(tree)).toEqual([expect.stringMatching(/^view: .* install/)]);
+});
+
+it.runIf(ON_LINUX)('lets a git dependency prepare itself in a view', async () => {
+  const lock = '{ "resolved": "git+ssh://git@example.com/a.git#cabb19f" }';
+  expect((await callsFor({ 'package-lock.json': lock })).at(-1)).toMatch(/^view: development npm ci/);
+});
 
 it.runIf(ON_LINUX)('needs no view if no script would run', async () => {
   const tree = {

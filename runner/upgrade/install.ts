@@ -17,6 +17,22 @@ const LAST_LINES = 12;
 const INSTALL_SCRIPTS = ['preinstall', 'install', 'postinstall'];
 const OWN_SCRIPTS = [...INSTALL_SCRIPTS, 'prepublish', 'preprepare', 'prepare', 'postprepare'];
 
+/** The signs that a manager runs hooks, or the scripts of a git dependency, even without scripts. It then gets only its cache. */
+const RUNS_CODE_TO_DOWNLOAD = {
+  'yarn.lock': /^ +(?:resolution: .*(?:[#&]commit=|@exec:)|resolved "(?:git|ssh|.*\.git#))/m,
+  '.yarnrc.yml': /^plugins:/m,
+  '.pnpmfile.cjs': /^/,
+  '.pnpmfile.mjs': /^/,
+  'pnpm-lock.yaml': /^pnpmfileChecksum:/m,
+};
+
+/** The signs of a dependency from git, which its own script `prepare` may have to build. */
+const GIT_DEPENDENCIES = {
+  'package-lock.json': /"resolved": "git/,
+  'npm-shrinkwrap.json': /"resolved": "git/,
+  'pnpm-lock.yaml': /type: git\b|codeload\.github\.com/,
+};
+
 /** The folder in which Node is installed. node-gyp downloads Node's headers unless it is told that they are there. */
 const NODE_FOLDER = resolve(process.execPath, '../..');
 
@@ -72,9 +88,11 @@ export async function installAndBuild(
     });
 
   const isLocked = [...LOCK_FILES.keys()].some((lock) => existsSync(join(folder, lock)));
-  const needsView = buildsToDownload(folder);
+  const needsView = matchesAny(folder, RUNS_CODE_TO_DOWNLOAD);
   if (isLocked && !needsView) await install(null, manager.withoutScripts);
-  const installsInView = isLocked && (needsView || hasScript(folder, OWN_SCRIPTS, INSTALL_SCRIPTS));
+  const installsInView =
+    isLocked &&
+    (needsView || matchesAny(folder, GIT_DEPENDENCIES) || hasScript(folder, OWN_SCRIPTS, INSTALL_SCRIPTS));
   const manifest = manifestAt(folder);
   const isWorkspace = manifest['workspaces'] !== undefined || existsSync(join(folder, 'pnpm-workspace.yaml'));
   const buildAll = isWorkspace && hasScript(folder, ['build'], []) ? manager.buildAll : undefined;
@@ -98,11 +116,11 @@ export async function installAndBuild(
   }
 }
 
-/** Whether Yarn would run a package's scripts in spite of all options. Such a release is installed from Yarn's cache. */
-function buildsToDownload(folder: string): boolean {
-  const lock = join(folder, 'yarn.lock');
-  return (
-    existsSync(lock) && /^ +resolution: .*(?:#commit=|&commit=|@exec:)/m.test(readFileSync(lock, 'utf8'))
+/** Whether one of a folder's files matches its pattern. */
+function matchesAny(folder: string, patterns: Readonly<Record<string, RegExp>>): boolean {
+  return Object.entries(patterns).some(
+    ([name, pattern]) =>
+      existsSync(join(folder, name)) && pattern.test(readFileSync(join(folder, name), 'utf8')),
   );
 }
 
