@@ -138,7 +138,7 @@ export const GAPS: Record<string, Case> = {
     imports: RAFT,
     wrong: '...raft, consensus: { ...writing, applied: ({ log, commit }) => log[commit - 1] }',
     right: '...raft, consensus: writing',
-    says: 'shows only the last of them',
+    says: 'may show only the last of them',
   },
   'an operation that is never served': {
     imports: RAFT,

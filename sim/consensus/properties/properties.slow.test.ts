@@ -55,7 +55,17 @@ describe('equal-entries', () => {
     ['a list that follows a snapshot', false, { 1: { applied: [{ index: 3, command: 'x' }] } }],
   ])('%s leaves entries unchecked: %s', (_name, expected, timeline) => {
     const { monitorObligations: claims = [] } = runCluster([timeline, timeline], { only: ['equal-entries'] });
-    expect(claims.some(({ text }) => text.includes('shows only the last'))).toBe(expected);
+    expect(claims.some(({ text }) => text.includes('only the last'))).toBe(expected);
+  });
+
+  it('leaves nothing unchecked if a member restarts with the entry that it has applied last', () => {
+    const applied = ({ second }: { second: number }) => applies(Math.min(second, 3)).applied;
+    const { monitorObligations = [] } = runCluster([{}], {
+      consensus: { ...BY_NAME, applied },
+      faults: [restart(5, 'a')],
+      only: ['equal-entries'],
+    });
+    expect(monitorObligations).toEqual([]);
   });
 });
 

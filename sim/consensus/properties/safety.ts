@@ -27,8 +27,8 @@ export const EQUAL_ENTRIES: PropertyInfo = {
 /** A member has applied several entries between two readings, and only the last can be compared. */
 const SKIPPED_ENTRIES = gap(
   'the entries that a member applies together',
-  'because consensus.applied shows only the last of them',
-  'Return a list of all applied entries, or { index, checksum } with a checksum over all of them.',
+  'because consensus.applied has no checksum, and may show only the last of them',
+  'Return a list of all applied entries, or name a value that covers all of them `checksum`.',
 );
 
 /** Checks {@link ONE_LEADER_PER_TERM}. */
@@ -71,6 +71,8 @@ export function equalEntries(
     properties: [EQUAL_ENTRIES],
     monitor(view, report) {
       const first = new Map<bigint, Application>();
+      /** The last index that each member has shown, also before a restart. */
+      const shown = nodes.map(() => 0n);
       let hasSkipped = false;
       const check = (node: NodeIndex, entry: AppliedEntry): void => {
         const content = contentOf(entry);
@@ -103,8 +105,9 @@ export function equalEntries(
         for (const member of [...passed.map((state) => reader.ofAnyState(state)), after]) {
           if (member === null) continue;
           const { index: to = -1n, omitsEarlier = false } = member.applied.at(-1) ?? {};
-          const next = to < from || from < 0n ? 1n : from + 1n;
-          if (omitsEarlier && to > next && !hasSkipped) {
+          const last = shown[node] ?? 0n;
+          shown[node] = to < 0n ? 0n : to;
+          if (omitsEarlier && to > (to < last ? 1n : last + 1n) && !hasSkipped) {
             hasSkipped = true;
             report.claim?.(SKIPPED_ENTRIES);
           }
