@@ -19,15 +19,20 @@ const CAMPAIGN = ['--until-failure', '--no-shrink', '--jobs', '1', '--json'];
 /** The seed that last found each bug. It is tried first, so an outdated one only costs time. `--update` rewrites the file. */
 const LAST_FOUND = join(import.meta.dirname, 'testing/bugs/last-found.json');
 
+interface Failure {
+  readonly seed: number;
+  readonly violation: { readonly property: string };
+}
+
 function lastFound(): Record<string, number> {
-  return JSON.parse(readFileSync(LAST_FOUND, 'utf8'));
+  return JSON.parse(readFileSync(LAST_FOUND, 'utf8')) as Record<string, number>;
 }
 
 /** Returns the first failure of a range of seeds with a known bug. */
 async function firstFailure(
   { id, system, property, family = [property], settings = {} }: (typeof KNOWN_BUGS)[number],
   seeds: string,
-): Promise<{ seed: number; violation: { property: string } } | undefined> {
+): Promise<Failure | undefined> {
   const [node, ...argv] = commandLine(
     '--system',
     system,
@@ -49,7 +54,7 @@ async function firstFailure(
   const output = await new Promise<string>((resolve) => {
     execFile(node, argv, (_error, stdout) => resolve(stdout));
   });
-  return JSON.parse(output).failures[0];
+  return (JSON.parse(output) as { failures: Failure[] }).failures[0];
 }
 
 it.for(KNOWN_BUGS)('seeds find the known bug $id', { timeout: 3_600_000 }, async (bug, { skip }) => {
