@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -157,6 +157,13 @@ it('keeps a text that only resembles a part of a secret', () => {
   for (const text of ['deliver', 'will deliver-the goods', 'enter the-password now'])
     expect(own.mask(text, 'edges')).toBe(text);
   expect(own.mask('deliver-the', 'ellipses')).toBe('deliver-the');
+});
+
+it('replaces the digest of a long key, but not four of its digits', () => {
+  const value = TOKEN.repeat(20);
+  const [own, digest] = [new Masker([{ name: 'KEY', value }]), hash('sha256', value)];
+  expect(own.mask(`row ${digest} found`, 'edges')).toBe('row ((secret:KEY:sha256)) found');
+  expect(own.mask(`port ${digest.slice(9, 13)} is open`, 'edges')).not.toContain('secret');
 });
 
 it('keeps the marker of a variable that is not set', () => {

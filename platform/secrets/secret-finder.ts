@@ -71,7 +71,8 @@ export class SecretFinder {
       for (const { name, value } of secrets) {
         const text = encode(value);
         if (byText.has(text)) continue;
-        const expansion = text.length / value.length;
+        // The digest of a long key is shorter than the key, but four of its digits occur anywhere by chance.
+        const expansion = Math.max(1, text.length / value.length);
         // Of a short secret in two pieces, the longer piece is still replaced.
         const characters = Math.min(MIN_FRAGMENT, value.length / 2);
         const minFragment = Math.max(GRAM, Math.ceil(characters * expansion));

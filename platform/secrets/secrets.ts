@@ -70,6 +70,11 @@ export function maskText(text: string): string {
   return hideSeen(maskShown(text));
 }
 
+/** Masks a text that nothing has cut. Its last word stays, even if a secret begins with that word. */
+export function maskUncut(text: string): string {
+  return hideSeen(maskInput(text));
+}
+
 /** Masks a value before a report cuts or folds it, after which neither a secret nor its name may be recognisable. */
 export function maskWhole(text: string): string {
   return hideByPosition(maskInput(text));
