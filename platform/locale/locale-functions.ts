@@ -1,3 +1,4 @@
+import { isDate } from 'node:util/types';
 import { defineConstructor } from './constructor-property.ts';
 import { DEFAULT_LANGUAGE } from './locale.ts';
 import { locale, setProgramLocale } from './current-locale.ts';
@@ -77,6 +78,30 @@ function replaceLocalized(owner: object, key: string, at: 0 | 1 = 0, isDated = f
     (real) => (activeLocale, self, values) =>
       Reflect.apply(real, self, localizeArguments(values, activeLocale, at, isDated)),
   );
+}
+
+const DAY = { year: 'numeric', month: 'numeric', day: 'numeric' } as const;
+const TIME = { hour: 'numeric', minute: 'numeric', second: 'numeric' } as const;
+/** The fields that each method of `Date` shows without options. */
+const DEFAULT_FIELDS = {
+  toLocaleString: { ...DAY, ...TIME },
+  toLocaleDateString: DAY,
+  toLocaleTimeString: TIME,
+};
+const { DateTimeFormat } = Intl;
+
+/** V8 builds a new formatter for each call with options, such as the added time zone. Sequelize makes one in each query. */
+function replaceDateFormat(key: string, fields: Intl.DateTimeFormatOptions): void {
+  const formats = new Map<string, Intl.DateTimeFormat>();
+  patchMethod(RealDate.prototype, key, (real) => (activeLocale, self, values) => {
+    const given = localizeArguments(values, activeLocale, 0, true);
+    const [language, timeZone] = [given[0], activeLocale.zone.name];
+    const time = isDate(self) ? RealDate.prototype.getTime.call(self) : NaN;
+    if (typeof language !== 'string' || values[1] !== undefined || Number.isNaN(time))
+      return Reflect.apply(real, self, given);
+    const create = (): Intl.DateTimeFormat => new DateTimeFormat(language, { ...fields, timeZone });
+    return formats.getOrInsertComputed(`${language} ${timeZone}`, create).format(time);
+  });
 }
 
 type Time = Date | number | undefined;
@@ -182,8 +207,7 @@ export function guardLocale(): void {
             locales === undefined ? DEFAULT_LANGUAGE : languagesOf(locales, activeLocale),
           ]),
     );
-  for (const key of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
-    replaceLocalized(RealDate.prototype, key, 0, true);
+  for (const [key, fields] of Object.entries(DEFAULT_FIELDS)) replaceDateFormat(key, fields);
   for (const [key, inLocale] of DATE_METHODS)
     patchMethod(
       RealDate.prototype,

@@ -30,3 +30,18 @@ it('leaves a `Date` in place that fake timers have installed meanwhile', () => {
   globalThis.Date = original;
   expect(left).toBe(fake);
 });
+
+it.each(['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'] as const)(
+  'gives %s without options the text that Node has for the same time zone',
+  (method) => {
+    const cases = [undefined, 'de-DE', 'ja-JP', 'ar-EG', 'th-TH', 'en-GB'].flatMap((language) =>
+      [0, 1.7e12, -1e14, NaN].map((time) => ({ language, date: new Date(time) })),
+    );
+    const end = useNeutralLocale();
+    const texts = cases.map(({ language, date }) => date[method](language));
+    end();
+    expect(texts).toEqual(
+      cases.map(({ language = 'en-US', date }) => date[method](language, { timeZone: 'UTC' })),
+    );
+  },
+);
