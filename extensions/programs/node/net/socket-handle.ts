@@ -8,6 +8,8 @@ const DESCRIPTOR = 20;
 /** Replaces a socket's native handle. Some packages read it, patch its methods, or close it. */
 export class Handle {
   readonly fd = DESCRIPTOR;
+  /** Node's HTTP agent sets this while the socket is in its pool, and again when it takes the socket out. */
+  declare onread?: () => void;
   readonly #socket: Socket;
   readonly #onClose: () => void;
 
@@ -29,6 +31,11 @@ export class Handle {
    * reading.
    */
   set reading(_isReading: boolean) {}
+
+  /** Whether any data destroys the socket, because it would be taken for the next response. Node's guard needs a real handle. */
+  get rejectsData(): boolean {
+    return this.onread?.name === 'freeSocketOnReadGuard';
+  }
 
   get bytesRead(): number {
     return this.#socket.bytesRead;

@@ -224,6 +224,10 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   received(data: Buffer): boolean {
+    if (this._handle?.rejectsData === true) {
+      this.destroy();
+      return true;
+    }
     this.bytesRead += data.length;
     this.#lastReadEvent = program().kernel.event;
     this._unrefTimer();

@@ -67,7 +67,8 @@ export const os = {
   },
   totalmem: (): number => 2 * GIB,
   type: (): string => 'Linux',
-  uptime: (): number => Math.floor(program().kernel.now / 1e6),
+  // A machine has booted before its first program starts.
+  uptime: (): number => 1 + Math.floor(program().kernel.now / 1e6),
   userInfo,
   version: (): string => '#1 SMP',
 };
