@@ -112,6 +112,13 @@ it('shows the output as it comes, and ends tests that have finished but do not e
   expect(notes).toEqual([expect.stringContaining('did not exit')]);
 }, 120_000);
 
+it('ends tests that have failed before any request, and do not exit', async () => {
+  const test = "console.log('Ran all test suites.'); setInterval(() => {}, 60_000);";
+  await expect(recordTests(['node', '-e', test], loaded, host)).rejects.toThrow(
+    'no HTTP request was recorded',
+  );
+}, 120_000);
+
 it('shows the output of a command that makes no request, and keeps the last recording', async () => {
   const read = (): string => readFileSync(join(directory, 'lockstep/recorded/requests.jsonl'), 'utf8');
   const before = read();

@@ -98,7 +98,8 @@ export async function recordTests(
         });
         const hasSummary = (): boolean => SUMMARY.test(stripVTControlCharacters(log.slice(-SUMMARY_CHARS)));
         const maxIdleMs = (): number => {
-          if (!collector.hasRequests) return Infinity;
+          // A later command of the script may still make the first request.
+          if (!collector.hasRequests) return hasSummary() ? MAX_IDLE_MS : Infinity;
           return hasSummary() ? MAX_IDLE_AFTER_SUMMARY_MS : MAX_IDLE_MS;
         };
         collector.onReport = () => sandbox.touch();
