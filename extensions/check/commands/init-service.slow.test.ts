@@ -120,7 +120,7 @@ function projectWith(tests: string, files = {}) {
   return { sandbox, pathOf, init };
 }
 
-it('writes a system from a run of the tests, without the requests that lock out or reject its client', async () => {
+it('writes a system from a run of the tests, with the credentials of other users, and without a request that locks its client out', async () => {
   const { sandbox, pathOf, init } = projectWith(TESTS);
   expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
   expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}system, seed 1/m);
@@ -130,10 +130,10 @@ it('writes a system from a run of the tests, without the requests that lock out 
   const text = committed.map((file) => readFileSync(pathOf(`lockstep/${file}`), 'utf8')).join('');
   expect(text).toContain('http://service:4100/notes/{notes.note.id}');
   expect(text).not.toMatch(/x7Kq92LmPz41|Zr8vB3nQ5wT1/);
-  expect(text).not.toMatch(/4100\/(?:password|audit)/);
+  expect(text).not.toMatch(/4100\/password/);
+  expect(text).toMatch(/4100\/audit'.* authorization: local\.TEST_SECRET_/);
   const output = sandbox.stdout + sandbox.stderr;
   expect(output).toContain('PUT /password is untested. After it, the login of the client gets 401.');
-  expect(output).toContain('GET /audit is untested. It gets 403 (Forbidden). The tests sent it with other');
   expect(sandbox.stdout).toContain('"unchecked PUT /password, which the system lists as untested"');
   expect(readFileSync(pathOf('reports/out/.gitignore'), 'utf8')).toBe('*\n');
 });
@@ -148,7 +148,7 @@ it('signs up and logs in with linked requests if the system lacks the user of th
   expect(text).toContain("json: { name: '{unique}', email: '{unique}@example.com' }, as: 'register'");
   expect(text).toContain("json: { email: '{register.user.email}' }, as: 'login'");
   expect(text).toContain("authorization: 'Bearer {login.token}'");
-  expect(text).toMatch(/untested: \[\s+'GET \/links\/hello',\s+\]/);
+  expect(text).toMatch(/untested: \[\s+'GET \/links\/hello',\s+'POST \/notes',\s+\]/);
   expect(sandbox.stdout + sandbox.stderr).toContain(
     'It gets 404 ({}). It may need data that the tests have put',
   );
@@ -174,6 +174,50 @@ it('fails if a write of the tests succeeds in the simulation, but changes nothin
   expect(sandbox.stderr).toContain('no write of the tests works in the simulation');
   expect(sandbox.stderr).toContain('POST /visits is untested. It succeeds without the write to db');
   expect(readFileSync(pathOf('lockstep/system.ts'), 'utf8')).toMatch(/untested: \[\s+'POST \/visits'/);
+});
+
+it('lists each write to SQLite, a file or memory whose effect nothing shows', async () => {
+  const app = `
+    import { readFileSync, writeFileSync } from 'node:fs';
+    import { DatabaseSync } from 'node:sqlite';
+    import express from 'express';
+
+    export const settings = { isOpen: false };
+    const [db, items, file] = [new DatabaseSync(':memory:'), [], '/tmp/visits.txt'];
+    db.exec('create table visits (id integer primary key); create table sessions as select 0 as uses');
+    writeFileSync(file, '');
+    const stores = {
+      sqlite: (isOpen) => db.prepare('insert into visits select null where ?').run(Number(isOpen)),
+      file: (isOpen) => writeFileSync(file, isOpen ? 'x' : '', { flag: 'a' }),
+      memory: (isOpen) => isOpen && items.push(1),
+    };
+    export const app = express();
+    app.use((_request, _response, next) => (db.prepare('update sessions set uses = uses + 1').run(), next()));
+    for (const [name, store] of Object.entries(stores)) {
+      app.post('/' + name, (_request, response) => (store(true), response.json({})));
+      app.post('/idle-' + name, (_request, response) => (store(settings.isOpen), response.json({ id: Math.random() })));
+    }
+    app.get('/all', (_request, response) => response.json([items, readFileSync(file, 'utf8')]));
+    app.get('/health', (_request, response) => response.json([Date.now()]));`;
+  const tests = `
+    const { app, settings } = await import('./app.js');
+    settings.isOpen = true;
+    ${TESTS.slice(TESTS.indexOf('const server'), TESTS.indexOf('const user'))}
+    import assert from 'node:assert';
+    import { once } from 'node:events';
+    for (const name of ['sqlite', 'file', 'memory']) for (const path of ['/', '/idle-']) await send(path + name, {});
+    for (const path of ['/all', '/health']) await send(path);
+    server.close().closeAllConnections();`;
+  const files = { 'app.js': app, 'package.json': JSON.stringify({ type: 'module' }), '.env.example': '' };
+  const { sandbox, pathOf, init } = projectWith(tests, files);
+  expect(await init(), sandbox.stdout + sandbox.stderr).toBe(0);
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}system, seed 1/m);
+  const untested = /untested: \[(.*?)\]/s.exec(readFileSync(pathOf('lockstep/system.ts'), 'utf8'))?.[1];
+  expect(untested?.match(/POST [^']+/g)).toEqual([
+    'POST /idle-sqlite',
+    'POST /idle-file',
+    'POST /idle-memory',
+  ]);
 });
 
 it("quotes the database's error if the tests need tables that nothing has created", async () => {

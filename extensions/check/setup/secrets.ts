@@ -1,8 +1,9 @@
 import type { Variables } from '../project/env-file.ts';
+import { isCredential } from './from-tests/session.ts';
 import type { Workload } from './from-tests/workload.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { parseEnvFile } from '../../../platform/secrets/env-files.ts';
-import { maskText } from '../../../platform/secrets/secrets.ts';
+import { maskUncut } from '../../../platform/secrets/secrets.ts';
 import { MIN_SECRET_LENGTH, partsOf } from '../../../platform/secrets/recognise.ts';
 
 /** The file beside the system that holds the variables which must not be committed. */
@@ -51,10 +52,14 @@ export function withoutSecrets(
 
 /** The strings of a workload that have a credential, each with the name of a variable for it. */
 export function credentialsIn(workload?: Workload): Variables {
-  const found = new Set(Object.values(workload?.client.headers ?? {}).filter((value) => !TOKEN.test(value)));
+  const ofRequests = (workload?.requests ?? [])
+    .flatMap(({ headers = {} }) => Object.entries(headers))
+    .flatMap(([name, value]) => (isCredential(name) ? value : []));
+  const ofClient = Object.values(workload?.client.headers ?? {});
+  const found = new Set([...ofClient, ...ofRequests].filter((value) => !TOKEN.test(value)));
   JSON.stringify(workload, (_key, value: unknown) => {
     const text = typeof value === 'string' ? value.replace(TOKEN, '') : '';
-    if (maskText(text) !== text) found.add(value as string);
+    if (maskUncut(text) !== text) found.add(value as string);
     return value;
   });
   return Object.fromEntries([...found].map((value, at) => [`TEST_SECRET_${at + 1}`, storedForm(value)]));

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { runInNewContext } from 'node:vm';
-import { expect, it } from 'vitest';
-import { noteCredentials } from '../../../platform/secrets/secrets.ts';
+import { expect, it, onTestFinished } from 'vitest';
+import { noteCredentials, useSecretsOf } from '../../../platform/secrets/secrets.ts';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { NO_PROGRESS } from '../../../runner/host/progress.ts';
 import type { Workload } from './from-tests/workload.ts';
@@ -11,9 +11,9 @@ import { guessService } from './guess-service.ts';
 import { write } from './set-up-service.ts';
 
 /** Writes a system twice, as the command does. Returns its files, and the options that its client gets. */
-function written(client: Workload['client'], files = {}) {
+function written(client: Workload['client'], files = {}, requests: Workload['requests'] = []) {
   const directory = temporaryProject({ 'package.json': {}, ...files });
-  const guess = { ...guessService(directory), workload: { client, requests: [] } };
+  const guess = { ...guessService(directory), workload: { client, requests }, start: 'node .' };
   for (const port of [3000, 4100]) write({ ...guess, port }, { directory, progress: NO_PROGRESS });
   const read = (file: string): string => readFileSync(join(directory, 'lockstep', file), 'utf8');
   const [system, local] = [read('system.ts'), read('local.env')];
@@ -27,6 +27,13 @@ it("keeps each of the client's headers out of the system, unless it has a placeh
   expect(system).not.toMatch(/f3a9c1d27be84a60b5d1|'ann'/);
   expect(system).toContain('Token {jwt}');
   expect(options).toEqual({ headers });
+});
+
+it("keeps a request's own credentials out of the system", () => {
+  const { system } = written({ headers: { 'x-auth': '{jwt}' } }, {}, [
+    { url: '/audit', headers: { 'x-session': 'bob', accept: 'text/csv' } },
+  ]);
+  expect(system).toContain("{ 'x-session': local.TEST_SECRET_1!, accept: 'text/csv' }");
 });
 
 it('keeps the lines of an existing local env file', () => {
@@ -62,4 +69,23 @@ it('hides a token in the path of a request that is left out', () => {
   const system = readFileSync(join(directory, 'lockstep/system.ts'), 'utf8');
   expect(system).toContain('POST /reset/');
   expect(system).not.toContain(resetToken);
+});
+
+it('keeps the name of a route that ends with the first word of a secret, and masks a secret in a path', () => {
+  const directory = temporaryProject({ 'package.json': {}, '.env': 'SMTP_PASSWORD=password-of-ann' });
+  useSecretsOf(directory);
+  onTestFinished(() => useSecretsOf(process.cwd()));
+  const workload = { client: {}, requests: [{ url: '/reset-password' }] };
+  const leftOut = ['POST /forgot-password', 'GET /keys/password-of-ann'].map((route) => ({
+    route,
+    cause: '',
+  }));
+  write(
+    { ...guessService(directory), start: 'node .', workload, leftOut },
+    { directory, progress: NO_PROGRESS },
+  );
+  const system = readFileSync(join(directory, 'lockstep/system.ts'), 'utf8');
+  expect(system).toContain("'POST /forgot-password'");
+  expect(system).toContain("/reset-password'");
+  expect(system).not.toContain('password-of-ann');
 });

@@ -1,4 +1,4 @@
-import { maskText } from '../../../platform/secrets/secrets.ts';
+import { maskUncut } from '../../../platform/secrets/secrets.ts';
 import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
 import { NODE_NAMES } from './guess.ts';
@@ -47,7 +47,7 @@ export function systemText(guess: Guess, credentials: Variables = {}): string {
   const requests = (workload?.requests ?? []).map(
     (request) => `      ${expressionOf(request, credentials)},\n`,
   );
-  const untested = [...new Set(leftOut.map(({ route }) => `    ${quoted(maskText(route))},`))];
+  const untested = [...new Set(leftOut.map(({ route }) => `    ${quoted(maskUncut(route))},`))];
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';
   const optionsOf = (role: ServerRole): string => {
     const forSql = [

@@ -2,6 +2,7 @@
 
 export { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 export { trackCalls } from '../calls/call-log.ts';
+export { patternOf } from '../calls/call.ts';
 export { nodeFor } from '../os/tcp/missing-server.ts';
 export type { MissingHost } from '../os/tcp/missing-server.ts';
 export { shortenContent } from '../runtime/labels/short-text.ts';

@@ -11,6 +11,9 @@ export function isId(text: string): boolean {
   return ID.test(text);
 }
 
+/** Reduces `user_name` and `userName` to one word. */
+export const plainName = (name: string): string => name.replaceAll('_', '').toLowerCase();
+
 /** Reduces `order-items`, `order_item_id` and `orderItemId` to one word. */
 function stemOf(name: string): string {
   return name
@@ -28,10 +31,16 @@ export class CreatedRows {
   /** The rows that the tests have had, as the JSON of each table. */
   private readonly tables: readonly string[];
 
-  constructor(exchanges: readonly Exchange[]) {
+  private readonly unique: ReadonlySet<string>;
+
+  /** `unique` has the {@link plainName} of each column with a unique constraint. */
+  constructor(exchanges: readonly Exchange[], unique: ReadonlySet<string>) {
+    this.unique = unique;
     const databases = exchanges.flatMap(({ recorded }) => Object.values(recorded.before ?? {}));
     this.tables = [...new Set(databases.flatMap(({ tables }) => Object.values(tables)))];
-    const creating = exchanges.filter((each) => each.recorded.method === 'POST' && keysOf(each).length > 0);
+    const creating = exchanges.filter(
+      (each) => each.recorded.method === 'POST' && keysOf(each, unique).length > 0,
+    );
     this.routes = Map.groupBy(creating, (each) => stemOf(collectionOf(each)));
   }
 
@@ -47,7 +56,7 @@ export class CreatedRows {
    */
   placeholderFor(value: string, context: string): string | undefined {
     const route = this.routes.get(stemOf(context)) ?? [];
-    const keys = route.flatMap(keysOf);
+    const keys = route.flatMap((each) => keysOf(each, this.unique));
     const isAlike = ([name, each]: readonly [string, string]): boolean =>
       (isId(value) && isId(each)) ||
       this.tables.some((rows) => rows.includes(`"${name.split('.').at(-1)}":${JSON.stringify(value)}`));
@@ -56,11 +65,16 @@ export class CreatedRows {
   }
 }
 
-/** The fields of a response that may name its row, such as `id`, or `order_id` for `/orders`. */
-function keysOf(exchange: Exchange): readonly (readonly [name: string, value: string])[] {
+/** The fields of a response that may name its row, such as `id`, `order_id` for `/orders`, or a unique column. */
+function keysOf(
+  exchange: Exchange,
+  unique: ReadonlySet<string>,
+): readonly (readonly [name: string, value: string])[] {
   const isOwnId = (name: string): boolean =>
     stemOf(/\w+(?=Id$|_id$)/.exec(name)?.[0] ?? '?') === stemOf(collectionOf(exchange));
-  return [...exchange.fields].filter(([name]) => KEY_FIELD.test(name) || isOwnId(name));
+  return [...exchange.fields].filter(
+    ([name]) => KEY_FIELD.test(name) || isOwnId(name) || unique.has(plainName(name.replace(/.*\./, ''))),
+  );
 }
 
 function collectionOf({ recorded }: Exchange): string {

@@ -1,7 +1,7 @@
 import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
 import type { HttpRequest } from '../../../programs/api/simulation.ts';
 import type { RecordedState } from '../../record/test-recording.ts';
-import { isId } from './created-rows.ts';
+import { isId, plainName } from './created-rows.ts';
 import type { CreatedRows } from './created-rows.ts';
 import { isWrite } from './exchange.ts';
 import type { Exchange } from './exchange.ts';
@@ -24,9 +24,6 @@ export interface Context {
 
 /** The ways to write one request, the likeliest first. */
 export type Forms = readonly [HttpRequest, ...HttpRequest[]];
-
-/** Reduces `user_name` and `userName` to one word. */
-export const plainName = (name: string): string => name.replaceAll('_', '').toLowerCase();
 
 /** A request as the tests have sent it, without its credentials. */
 export function literalRequest({ recorded, text, json }: Exchange): HttpRequest {

@@ -9,7 +9,7 @@ const request = (url: string): HttpRequest => ({ method: 'POST', url });
 function tried(paths: string[][], statusOf: (path: string) => number, client: Draft['client'] = {}) {
   const routes = paths.map(([first = '', ...others]): Route => ({
     forms: [request(first), ...others.map(request)],
-    hasOtherCredentials: false,
+    asOtherUser: [],
     before: null,
     writesTo: [],
   }));
@@ -53,7 +53,7 @@ it('keeps a form whose repetition gets a server error, although another form wor
 it('keeps the form during which the trial has ended, although an earlier one was rejected', () => {
   const route: Route = {
     forms: [request('missing'), request('endless')],
-    hasOtherCredentials: false,
+    asOtherUser: [],
     before: null,
   };
   const trial = new Trial({ client: {}, routes: [route] });
@@ -93,4 +93,33 @@ it.each([
     return isRevoked && path === witness ? status : 200;
   };
   expect(tried([['note'], ['revoke']], statusOf, client).lockOut).toBe(lockOut);
+});
+
+it.each([
+  ['403', '201', '201'],
+  ['403', '500', 403],
+  ['500', '201', '500'],
+  ['200', '201', '200'],
+])('if the client gets %s and the user of the tests %s, ends with %j', (own, other, result) => {
+  const route: Route = { forms: [request(own)], asOtherUser: [request(other)], before: null, writesTo: [] };
+  const trial = new Trial({ client: {}, routes: [route] });
+  const calls = trial.calls();
+  for (let next = calls.next(); !next.done;) next = calls.next({ status: Number(next.value.request.url) });
+  expect(trial.resultOf(route)).toEqual(
+    typeof result === 'number' ? { rejection: { status: result } } : { form: request(result) },
+  );
+});
+
+it('recreates a deleted row and its parent for a request that needs them', () => {
+  const rows = new Set<string>();
+  const statusOf = (path: string): number => {
+    const [verb, name = '', parent] = path.split(' ');
+    if (verb === 'delete') return rows.delete(name) ? 204 : 404;
+    if (parent !== undefined && !rows.has(parent)) return 404;
+    rows.add(name);
+    return 201;
+  };
+  const paths = ['add album artist', 'delete album', 'add artist', 'delete artist', 'add song album'];
+  const routes = paths.map((path) => [path]);
+  expect(tried(routes, statusOf).results).toEqual(paths);
 });

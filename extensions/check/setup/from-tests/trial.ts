@@ -8,6 +8,14 @@ export interface Call {
   readonly isAnonymous?: true;
 }
 
+/** A request of a trial that has succeeded. */
+export interface Success {
+  readonly route: Route;
+  readonly request: HttpRequest;
+  /** The writes that were committed meanwhile, each as the server's node name, a space, and the statement without values. */
+  readonly commits: readonly string[];
+}
+
 /** Work that yields one request at a time, and is resumed with its response. */
 export type Calls<Result = void> = Generator<Call, Result, HttpResponse>;
 
@@ -28,10 +36,9 @@ function isRejection(response: HttpResponse): boolean {
 export class Trial {
   /** The write after which the client could not authenticate, with the status that shows it. The trial must end there. */
   lockOut: { readonly route: Route; readonly status: number } | null = null;
-  /** The databases to which a write has been committed since the last request was sent. Its runner adds them. */
-  readonly written = new Set<string>();
-  /** The routes that have written to each database to which they wrote in the tests. */
-  private readonly writers = new Set<Route>();
+  /** The writes that have been committed since the last request was sent. Its runner adds them. */
+  commits: string[] = [];
+  readonly successes: Success[] = [];
   private readonly draft: Draft;
   private readonly working = new Map<Route, HttpRequest>();
   /** The first form of each route that has failed in another way than by a rejection. */
@@ -48,13 +55,11 @@ export class Trial {
 
   /** A request may need what another one creates or has removed, so those that fail are sent again after each write, in two rounds. */
   *calls(): Calls {
-    const { client, routes } = this.draft;
+    const { client } = this.draft;
     const login = client.login && ({ request: client.login, isAnonymous: true } as const);
     if (login !== undefined && isSuccess(yield login)) this.witness = login;
     const waiting = new Set<Route>();
-    for (const [at, route] of [...routes, ...routes].entries()) {
-      if (at >= routes.length && (waiting.size === 0 || waiting.has(route) || isRead(route.forms[0])))
-        continue;
+    for (const route of this.rounds(waiting)) {
       let hasWritten = yield* this.attempt(route);
       if (!this.working.has(route)) waiting.add(route);
       while (hasWritten) {
@@ -76,15 +81,28 @@ export class Trial {
 
   /** Whether a route has succeeded, but never with the writes that it had in the tests. */
   isIdle(route: Route): boolean {
-    return this.working.has(route) && !this.writers.has(route);
+    const own = this.successes.filter((each) => each.route === route);
+    const hasWritten = ({ commits }: Success): boolean =>
+      route.writesTo.every((node) => commits.some((each) => each.startsWith(`${node} `)));
+    return own.length > 0 && !own.some(hasWritten);
+  }
+
+  /** The second round repeats the writes in the order in which they have succeeded, because one may need another's row. */
+  private *rounds(waiting: ReadonlySet<Route>): Generator<Route> {
+    yield* this.draft.routes;
+    for (const [route, request] of new Map(this.working))
+      if (waiting.size > 0 && !isRead(request)) yield route;
   }
 
   /** Chooses the first form that succeeds twice, or else the first that succeeds. Returns whether it was a successful write. */
   private *attempt(route: Route): Calls<boolean> {
     const known = this.working.get(route);
-    const forms = known === undefined ? route.forms : [known];
+    const forms = known === undefined ? [...route.forms, ...route.asOtherUser] : [known];
     let hasSucceeded = false;
     for (const form of forms) {
+      // Another user's credentials serve only if the client's are rejected.
+      if (form === route.asOtherUser[0] && known === undefined && (hasSucceeded || this.failing.has(route)))
+        break;
       if (!(yield* this.succeeds(route, form))) continue;
       const isRepeatable = forms.length === 1 || (yield* this.succeeds(route, form));
       // A form whose repetition gets a server error shows a bug, which another form would hide.
@@ -96,7 +114,8 @@ export class Trial {
     const { login, headers } = this.draft.client;
     const request = this.working.get(route);
     if (!hasSucceeded || request === undefined) return false;
-    if (login === undefined && headers !== undefined) this.witness ??= { request };
+    if (login === undefined && headers !== undefined && route.forms.includes(request))
+      this.witness ??= { request };
     if (isRead(request)) return false;
     const { status = 0 } = this.witness === null ? {} : yield this.witness;
     if (login === undefined ? status === 401 : isRejection({ status })) this.lockOut = { route, status };
@@ -105,14 +124,15 @@ export class Trial {
 
   private *succeeds(route: Route, request: HttpRequest): Calls<boolean> {
     this.pending.set(route, request);
-    this.written.clear();
+    this.commits = [];
     let response = yield { request };
     // The client now logs in again. The witness may have ended its session.
     if (response.status === 401 && this.witness?.isAnonymous === true) response = yield { request };
     this.pending.delete(route);
-    if (isSuccess(response) && route.writesTo.every((node) => this.written.has(node)))
-      this.writers.add(route);
+    if (isSuccess(response)) this.successes.push({ route, request, commits: [...this.commits] });
     if (isSuccess(response)) return true;
+    // The system may lack that user's rows, so this failure shows no bug.
+    if (route.asOtherUser.includes(request) && !this.working.has(route)) return false;
     if (!isRejection(response)) this.failing.getOrInsert(route, request);
     else if (this.rejections.get(route)?.status === undefined) this.rejections.set(route, response);
     return false;

@@ -203,3 +203,13 @@ it.each([
     })),
   );
 });
+
+it('names a created row by a unique column, although the tests have named a row of their own', () => {
+  const before = stateWith({ user_name: 'ann' });
+  expect(
+    requestsOf(
+      recorded('POST /users', { json: {}, returns: { user: { user_name: 'bob' } }, before }),
+      recorded('DELETE /users/ann', { before }),
+    )?.at(-1),
+  ).toEqual({ method: 'DELETE', url: '/users/{users.user.user_name}' });
+});

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
 import type { HttpRequest } from '../../../programs/api/simulation.ts';
 import type { RecordedRequest, RecordedState } from '../../record/test-recording.ts';
-import { CreatedRows, isId } from './created-rows.ts';
+import { CreatedRows, isId, plainName } from './created-rows.ts';
 import { changesOf, exchangesOf } from './exchange.ts';
 import type { Exchange } from './exchange.ts';
-import { formsOf, isRepeatable, literalRequest, plainName } from './request-forms.ts';
+import { formsOf, isRepeatable, literalRequest } from './request-forms.ts';
 import type { Context, Forms } from './request-forms.ts';
 import { credentialsOf, sessionOf } from './session.ts';
 import type { Session } from './session.ts';
@@ -26,8 +26,8 @@ export interface Draft {
 /** One request of a draft. */
 export interface Route {
   readonly forms: Forms;
-  /** Whether the tests have sent it with other credentials than those of the client. */
-  readonly hasOtherCredentials: boolean;
+  /** The forms with the credentials that it had in the tests, if those are not the client's. */
+  readonly asOtherUser: readonly HttpRequest[];
   /** The data that the tests had when they sent it. */
   readonly before: RecordedState | null;
   /** The databases that it has changed in the tests, by node name. */
@@ -68,7 +68,7 @@ export function draftsOf(
   const { login, headers, first } = session;
   const contextOf = (kept: readonly Exchange[]): Context => ({
     exchanges: kept,
-    rows: new CreatedRows(kept),
+    rows: new CreatedRows(kept, unique),
     unique,
   });
   const signatureOf = ({ recorded: each, fields }: Exchange): string =>
@@ -137,13 +137,16 @@ function routesOf(
       const credentials = credentialsOf(each);
       const isAuthenticated = Object.keys(credentials).length > 0;
       const [likeliest, ...others] = formsOf(each, context);
-      const complete = (form: HttpRequest): HttpRequest => ({
+      const complete = (form: HttpRequest, added = isAuthenticated ? tokens : []): HttpRequest => ({
         ...form,
-        ...withHeaders([...Object.entries(form.headers ?? {}), ...(isAuthenticated ? tokens : [])]),
+        ...withHeaders([...Object.entries(form.headers ?? {}), ...added]),
       });
+      const isOtherUser = isAuthenticated && !isDeepStrictEqual(credentials, credentialsOf(first));
       return {
-        forms: [complete(likeliest), ...others.map(complete)],
-        hasOtherCredentials: isAuthenticated && !isDeepStrictEqual(credentials, credentialsOf(first)),
+        forms: [complete(likeliest), ...others.map((form) => complete(form))],
+        asOtherUser: (isOtherUser ? [likeliest, ...others] : []).map((form) =>
+          complete(form, Object.entries(credentials)),
+        ),
         before: each.recorded.before,
         writesTo: changes.map(([node]) => node),
         obstacle: obstacleTo(each, request),
