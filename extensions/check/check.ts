@@ -61,6 +61,10 @@ export const USUAL_SYSTEM = 'lockstep/system.ts';
 /** The memory that one worker needs, because it runs its own copy of the service and its databases. */
 const BYTES_PER_WORKER = 1.5 * 2 ** 30;
 
+/** A summary in the output proves nothing: it may list failures, and a later command of the script has not run. */
+const NO_EXIT =
+  "the recorded tests did not exit on their own: if they hang at the end, close their pools and servers, or use an option such as Jest's --forceExit";
+
 /** Where the requests of a check come from. */
 interface Source {
   readonly source: CheckReport['source'];
@@ -203,7 +207,7 @@ async function searched(
       system: loaded.path,
       source,
       requests: steps.length,
-      cutShort: recording?.cutShort,
+      cutShort: recording?.exitCode === null ? NO_EXIT : recording?.cutShort,
       ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
       ...results.report(dispatcher.whyLeft),

@@ -137,6 +137,20 @@ it("runs a recording without data as a flow, with the tests' variables except NO
   expect(existsSync(pathOf('lockstep/check.yaml'))).toBe(false);
 });
 
+it('does not pass with a recording of tests that have not exited', async () => {
+  const { host, pathOf } = project();
+  const response = { status: 200, headers: {}, body: '' };
+  const states = { before: {}, after: {}, overlaps: false, inTransaction: false };
+  writeTestRecording(recordingPathOf(pathOf(USUAL_SYSTEM)), {
+    command: ['npm test'],
+    exitCode: null,
+    startedService: false,
+    notes: [],
+    requests: [{ ...stepOf('PUT /other').request, time: 1e12, response, ...states }],
+  });
+  expect((await check(REQUEST, host)).cutShort).toContain('--forceExit');
+});
+
 it('refuses a system that is missing, or has no service or no requests', async () => {
   await expect(check({ ...REQUEST, system: './missing.ts' }, project().host)).rejects.toMatchObject({
     position: { file: './missing.ts' },

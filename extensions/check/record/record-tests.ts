@@ -181,7 +181,6 @@ export async function recordTests(
           options(forTests).env as Variables,
           variables,
         );
-        const cutShort = lossNote ?? whyCutShort(outcome, hasSummary());
         const untestedRoutes = collector.untested.names;
         const recording = {
           command,
@@ -189,7 +188,7 @@ export async function recordTests(
           startedService,
           variables: ofTests,
           filesRead: filesRead(),
-          ...(cutShort !== undefined && { cutShort }),
+          ...(lossNote !== undefined && { cutShort: lossNote }),
           ...(untestedRoutes.length > 0 && { untestedRoutes }),
           notes,
           requests,
@@ -221,15 +220,6 @@ export async function recordTests(
   } finally {
     stopListening();
   }
-}
-
-function whyCutShort({ wasIdle, exitCode, failure }: SandboxResult, hasSummary: boolean): string | undefined {
-  if (hasSummary) return undefined;
-  if (wasIdle)
-    return `the recorded tests were ended after ${MAX_IDLE_MS / 1000} s without work or a summary: let them exit on their own`;
-  return exitCode === null
-    ? `the recorded tests did not run to their end (${failure ?? 'interrupted'})`
-    : undefined;
 }
 
 /** Whether the last recording shows that this command expects a running service. */

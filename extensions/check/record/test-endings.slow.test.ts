@@ -73,7 +73,7 @@ it('keeps the requests of interrupted tests, unless they would replace a recordi
     notes: [expect.stringContaining('The 2 requests so far')],
   });
   const saved = readFileSync(file, 'utf8');
-  expect(saved).toMatch(/did not run to their end.*2 requests overlapped/);
+  expect(saved).toMatch(/"exitCode":null.*2 requests overlapped/);
   expect(await interrupted(`send('/c')`)).toMatchObject({ kind: 'interrupted', notes: [] });
   expect(readFileSync(file, 'utf8')).toBe(saved);
 });

@@ -39,7 +39,7 @@ export interface TestRecording {
   readonly variables?: Readonly<Record<string, string>>;
   /** The files that the tests and the service have read, from which a request's credential may have come. */
   readonly filesRead?: readonly string[];
-  /** Why the tests may not have run to their end. */
+  /** What the recording lacks, whatever the exit code is. */
   readonly cutShort?: string;
   /** The registered routes that may change data, and that no test has called, if there are any. */
   readonly untestedRoutes?: readonly string[];
