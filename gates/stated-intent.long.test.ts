@@ -60,7 +60,7 @@ it('imposes nothing on a kept scenario', async () => {
   const kept = 'seed: 1\nduration: 1s\nshrunkWith: { simulator: 0123456789abcdef, property: p }';
   const check = "always('p', (world) => world.state('a')?.cuont !== -1)";
   const result = await campaignOf(`...machines, faults: ['restart'], properties: [${check}]`, {}, kept);
-  expect(result).toEqual({ outcome: 'passed', undecided: '', warnings: '' });
+  expect(result).toMatchObject({ outcome: 'passed', undecided: '', warnings: '', observed: '' });
 });
 
 it.each([

@@ -158,7 +158,7 @@ describe('the example gate script, docs/examples/gate.sh (C5),', () => {
     gate('night', { ...settings, DAY: '20261130' });
     gate('night', { ...settings, DAY: '20261201' });
     expect(calls()[0]).toContain('--scenario a --seeds 20261130000000.. --for 7m ');
-    expect(calls()[1]).toContain('--seeds 20261201000000..20261201999999 ');
+    expect(calls()[1]).toContain('--seeds 20261201000000.. ');
   });
 
   it.each<[Readonly<Record<string, number>>, number]>([
