@@ -32,11 +32,6 @@ export class Handle {
    */
   set reading(_isReading: boolean) {}
 
-  /** Whether any data destroys the socket, because it would be taken for the next response. Node's guard needs a real handle. */
-  get rejectsData(): boolean {
-    return this.onread?.name === 'freeSocketOnReadGuard';
-  }
-
   get bytesRead(): number {
     return this.#socket.bytesRead;
   }

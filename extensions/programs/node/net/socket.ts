@@ -224,7 +224,8 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   received(data: Buffer): boolean {
-    if (this._handle?.rejectsData === true) {
+    // In an agent's pool, data would be taken for the next response. Node's guard against that needs a real handle.
+    if (this._handle?.onread?.name === 'freeSocketOnReadGuard') {
       this.destroy();
       return true;
     }

@@ -72,3 +72,8 @@ export const os = {
   userInfo,
   version: (): string => '#1 SMP',
 };
+
+// Node lets code forget to call these functions, as in `${os.hostname}`.
+for (const [name, get] of Object.entries(os))
+  if (typeof get === 'function' && !/^(?:cpus|loadavg|networkInterfaces|userInfo|[gs]etPriority)$/.test(name))
+    Object.assign(get, { [Symbol.toPrimitive]: () => get() });

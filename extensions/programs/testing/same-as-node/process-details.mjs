@@ -13,6 +13,7 @@ for (const name of ['setuid', 'setegid', 'setgroups', 'initgroups'])
 printOutcomes({
   binding: () => process.binding('nothing'),
   uptime: () => process.getBuiltinModule('os').uptime() > 0,
+  'uncalled function': () => `${process.getBuiltinModule('os').type}`,
   constants: () => process.binding('constants').os.signals.SIGTERM,
   'unknown signal': () => process.kill(process.pid, 'SIGNOTHING'),
   'signal 0': () => process.kill(process.pid, 0),
