@@ -79,7 +79,7 @@ it('refuses a worker thread that computes until it is terminated', { timeout: 13
     timeout: 120_000,
   });
   expect(status, stderr).toBe(3);
-  expect(stderr).toContain('has a worker thread that computes');
+  expect(stderr).toContain('uses a worker thread that computes');
 });
 
 it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {

@@ -43,7 +43,7 @@ export function stopProgram(exceeded: Alarm): boolean {
 
 /** In Node, the other threads run meanwhile, and may end this one. */
 function busyThread({ name }: RunningProgram, [where = '']: readonly string[]): ImpureProcessError {
-  const what = `${name} has a worker thread that computes without a pause ${where}`.trim();
+  const what = `${name} uses a worker thread that computes without a pause ${where}`.trim();
   const hint = 'No other thread can run meanwhile, or terminate it.';
   return new ImpureProcessError(
     'call',

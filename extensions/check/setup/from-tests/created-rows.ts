@@ -30,7 +30,6 @@ export class CreatedRows {
 
   /** The rows that the tests have had, as the JSON of each table. */
   private readonly tables: readonly string[];
-
   private readonly unique: ReadonlySet<string>;
 
   /** `unique` has the {@link plainName} of each column with a unique constraint. */

@@ -21,7 +21,7 @@ const MAX_TRIAL_MICROS = 3600 * SECOND;
 /** A clock in a response may tick during a write. It does not do so in both of two runs that begin at these times. */
 const COMPARISON_STARTS = [START_MICROS, START_MICROS + 30.5 * SECOND];
 const NO_EFFECT =
-  'It is not seen to write to a database, or to change a response. If it is not meant to, remove it from that list.';
+  'It is not seen to write to a database, or to change a response. If it need not, remove it from the option untested.';
 
 /** A request of the tests that a workload lacks, or sends without effect. */
 export interface LeftOut {
@@ -78,6 +78,7 @@ export async function tryDraft(system: DefinedSystem, draft: Draft, origin: stri
   const recorded = draft.routes.filter(({ writesTo }) => writesTo.length > 0);
   // A recording does not show the changes of SQLite, files and memory.
   const writes = recorded.length > 0 ? recorded : draft.routes.filter(({ forms }) => !isRead(forms[0]));
+  // A service without any data is only incomplete, so this comes before the check of effects.
   const hasLostAllWrites = writes.length > 0 && writes.every((route) => causes.has(route));
   const kept = draft.routes.filter((route) => !isRead(route.forms[0]) && !causes.has(route));
   for (const route of await withoutEffect(kept, trial, system, origin)) causes.set(route, NO_EFFECT);
