@@ -30,6 +30,13 @@ it.each([
 
 it('names each command for the whole server once', async () => {
   const guard = new DataGuard();
-  for (const command of ['GRANT', 'CREATE ROLE', 'GRANT']) guard.passedOn(command);
+  for (const command of ['GRANT', 'CREATE ROLE', 'GRANT']) guard.passedOn(command, true);
   expect(await guard.finish()).toEqual([expect.stringMatching(/: CREATE ROLE, GRANT$/)]);
+});
+
+it('passes on a command that may destroy something only if the databases are disposable', async () => {
+  const guard = new DataGuard();
+  expect(() => guard.passedOn('RESET', false)).toThrow('the tests use RESET');
+  guard.passedOn('PURGE', false, true);
+  expect(await guard.finish()).toEqual([expect.stringMatching(/: PURGE$/)]);
 });

@@ -1,7 +1,11 @@
 import { messageOf } from '../../../../runner/host/command-error.ts';
+import { beyondCopy } from './database-server.ts';
 
 /** A checksum for each part of a database, such as a table or its privileges, by the name that a warning shows. That of an empty part is empty. */
 export type Checksums = ReadonlyMap<string, string>;
+
+/** The name of a command in a routine that the tests define. A migration may define one that no test calls. */
+export const inRoutine = (command: string): string => `${command} (if its routine was called)`;
 
 const MAX_NAMED_PARTS = 4;
 
@@ -25,8 +29,13 @@ export class DataGuard {
     this.warnings.add(text);
   }
 
-  /** Records a command that has been passed on although it affects the whole server, such as `CREATE ROLE`. */
-  passedOn(command: string): void {
+  /**
+   * Records a command that affects the whole server, such as `CREATE ROLE`, before it is passed on.
+   *
+   * @throws {CopyRefusal} if it may destroy or replace something, unless the databases are disposable
+   */
+  passedOn(command: string, isHarmless: boolean, isDisposable = false): void {
+    if (!isHarmless && !isDisposable) throw beyondCopy(command);
     this.serverWide.add(command);
   }
 
@@ -65,7 +74,7 @@ export class DataGuard {
       await task.run().catch((error: unknown) => this.warn(`${task.failure}: ${messageOf(error)}`));
     if (this.serverWide.size > 0)
       this.warn(
-        `these commands have reached the whole server, and are not undone: ${[...this.serverWide].sort().join(', ')}`,
+        `these commands have reached the whole server, and may outlast the check: ${[...this.serverWide].sort().join(', ')}`,
       );
     return [...this.warnings];
   }

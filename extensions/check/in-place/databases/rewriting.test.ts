@@ -6,6 +6,7 @@ import {
 } from '../../../programs/databases/mongodb/protocol.ts';
 import { encodeCommand, parseValue } from '../../../programs/databases/redis/protocol.ts';
 import { MARIADB, POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
+import { DataGuard } from './data-guard.ts';
 import { Refusal, beyondCopy } from './database-server.ts';
 import { MariadbRewriter } from './mariadb/mariadb-statements.ts';
 import { NameParameters, withLength } from './mariadb/mariadb-values.ts';
@@ -18,7 +19,17 @@ const copyOf = (name: string): Promise<string> => Promise.resolve(`copy_${name}`
 const unmarked = (sql: string): string => sql.replaceAll('§', '');
 const marked = (sql: string): string => sql.replaceAll('copy_', '§');
 const passed: string[] = [];
-const passedOn = (command: string): void => void passed.push(command);
+const passedOn = (command: string, isHarmless = true): void => {
+  new DataGuard().passedOn(command, isHarmless);
+  passed.push(command);
+};
+
+/** Returns the commands that a warning would name. */
+async function namedBy(rewrite: () => Promise<unknown>): Promise<readonly string[]> {
+  passed.length = 0;
+  await rewrite();
+  return passed;
+}
 
 /** Rewrites random sequences of the examples' words. Only a refusal may be thrown. */
 async function fuzz(
@@ -44,6 +55,8 @@ describe('the statements of PostgreSQL', () => {
     forChange: copyOf,
     forLookup: async (name: string) => (name === 'shop' ? copyOf(name) : name),
     hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app' || role === null),
+    isOriginalRole: (role: string) => role === 'app' || role === 'admin',
+    createsRole() {},
     originalThatKeeps: (role: string) => Promise.resolve(role === 'app' ? 'shop' : null),
     passedOn,
   };
@@ -109,6 +122,18 @@ describe('the statements of PostgreSQL', () => {
     "copy items to program 'cat'",
     "copy items to '/exports/items.csv'",
     "select lo_export(1, '/exports/a')",
+    "do $$ begin if true then copy items to '/exports/items.csv'; end if; end $$",
+    'alter system reset all',
+    "select pg_drop_replication_slot('a')",
+    'revoke all on tablespace t from a',
+    "alter role admin password 'a'",
+    'alter user current_user nologin',
+    'drop role guest, admin',
+    'revoke guest from admin',
+    "comment on role admin is 'b'",
+    "do $$ begin execute 'alter role ' || name || ' nologin'; end $$",
+    'do $$ begin if false then create role admin; end if; alter role admin nologin; end $$',
+    'do $$ begin create role admin; exception when duplicate_object then alter role admin nologin; end $$',
     'reassign owned by app to guest',
     "update pg_database set datallowconn = false where true or datname = 'a'",
     'delete from pg_catalog.pg_db_role_setting',
@@ -136,26 +161,43 @@ describe('the statements of PostgreSQL', () => {
     await rewrite("do $$ begin assert right(current_database(), 4) = 'test'; end $$");
     expect(passed).toEqual(['a guard']);
   });
-  it('are named if they affect the whole server', async () => {
-    passed.length = 0;
-    await rewrite(
-      'do $$ begin create role a; end $$; grant a to b; grant all on items to a; alter system reset all',
-    );
-    await rewrite(
-      'revoke all on tablespace t from a; alter role a in database b reset all; drop user mapping for a server s',
-    );
-    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM', 'REVOKE ON TABLESPACE']);
-  });
   it.each([
-    ["select pg_drop_replication_slot('a')", ['pg_drop_replication_slot()']],
-    ["comment on role a is 'b'", ['COMMENT ON ROLE']],
+    [
+      'do $$ begin create role a; end $$; grant a to admin; grant all on items to a',
+      ['CREATE ROLE', 'GRANT'],
+    ],
+    [
+      "alter role a login; comment on role a is 'b'; revoke admin from a",
+      ['ALTER ROLE', 'COMMENT ON ROLE', 'REVOKE'],
+    ],
+    [
+      'do $$ begin if false then create role admin; alter role admin login; end if; end $$',
+      ['CREATE ROLE', 'ALTER ROLE'],
+    ],
+    [
+      "do $$ begin execute 'alter database ' || current_database() || ' reset all'; end $$",
+      ['ALTER DATABASE'],
+    ],
+    [
+      "create function f() returns void as $$ begin perform lo_export(1, '/a'); end $$",
+      ['lo_export() (if its routine was called)'],
+    ],
+    ["create procedure p() as $$ copy items to '/a' $$", [expect.stringMatching(/^COPY.*routine/)]],
+    ["copy (select * from items where id similar to 'a%') to stdout", []],
+    ['checkpoint; grant execute on function pg_promote(boolean, integer) to a', []],
+    ['alter role a in database b reset all; drop user mapping for a server s', []],
     ['drop database a; create database a; grant all on database a to b', []],
     ['select pg_terminate_backend(1)', []],
     ["do $$ begin execute 'create database a'; end $$", []],
-  ])('are named if experiments may not send them, unless they reach only copies: %s', async (sql, names) => {
-    passed.length = 0;
-    await rewrite(sql);
-    expect(passed).toEqual(names);
+  ])('are passed on, and named if they outlast the copies: %s', async (sql, names) =>
+    expect(await namedBy(() => rewrite(sql))).toEqual(names),
+  );
+  it('give an existing role its settings only in the copy', async () => {
+    const { sql } = await rewriteBatch('alter role admin set search_path = a', POSTGRES, {
+      ...context,
+      database: 'shop',
+    });
+    expect(sql).toBe('alter role admin in database "copy_shop" set search_path = a');
   });
 });
 
@@ -230,6 +272,23 @@ describe('the statements of MariaDB', () => {
     'create or replace user `clerk`@localhost',
     'revoke select on *.* from clerk',
     'revoke all privileges, grant option from app',
+    "alter user clerk identified by 'a'",
+    "alter user user() identified by 'a'",
+    "set password for clerk = password('a')",
+    "set password = password('a')",
+    'set default role a for clerk',
+    "grant all on shop.* to clerk identified by 'a'",
+    'reset master',
+    "purge binary logs to 'a'",
+    'flush tables with read lock',
+    "select 1 into outfile '/exports/a'",
+    'kill 7',
+    'set persist max_connections = 200',
+    'set a = 1, global b = 2',
+    'set @a = 1, @@GLOBAL.b := 2',
+    'set @@global.hot.key_buffer_size = 2',
+    'set global max_connections = 200, read_only = 1',
+    'create procedure p() begin if 1 then do 1; end if; end; reset master',
     'grant all on `sho%`.* to app',
     'create table t (n int) engine = federated',
     "set sql_mode = 'NO_BACKSLASH_ESCAPES'; select '\\'; drop database shop -- '",
@@ -294,35 +353,27 @@ describe('the statements of MariaDB', () => {
     await expect(restricted.rewrite(sql, MARIADB)).rejects.toThrow('dynamic SQL');
   });
 
-  it('are named if they affect the whole server', async () => {
-    passed.length = 0;
-    await rewrite(
-      'set @@global.a = 1; set @@session.a = @@global.a; set @global = 1; set persist a = 1; grant a to b; revoke select on *.* from b; grant all on shop.* to b',
-    );
-    expect(passed).toEqual(['SET GLOBAL', 'SET PERSIST', 'GRANT', 'REVOKE']);
-  });
-
   it.each([
-    ['set a = 1, global b = 2', ['SET GLOBAL']],
-    ['set @a = 1, @@GLOBAL.b := 2', ['SET GLOBAL']],
-    ['set @@global.hot.key_buffer_size = 2', ['SET GLOBAL']],
-    ['set @global = 1, @b = concat(1, @@global.b)', []],
+    ['grant a to b; revoke select on *.* from b; grant all on shop.* to b', ['GRANT', 'REVOKE']],
+    [
+      "alter user a identified by 'b'; set password for a = password('clerk')",
+      ['ALTER USER', 'SET PASSWORD'],
+    ],
+    [
+      'set @a = 1, @@GLOBAL.max_connections := 200; set global log_bin_trust_function_creators = 1',
+      ['SET GLOBAL', 'SET GLOBAL'],
+    ],
+    [
+      'create procedure p() begin if 1 then do 1; end if; reset master; end',
+      ['RESET (if its routine was called)'],
+    ],
+    ['set @global = 1, @b = concat(1, @@global.b); set @@session.a = @@global.a', []],
     ['update t set a = 1, global = 2', []],
-  ])('are named for a global assignment anywhere in a list: %s', async (sql, expected) => {
-    passed.length = 0;
-    await rewrite(sql);
-    expect(passed).toEqual(expected);
-  });
-
-  it.each([
-    ['reset master', ['RESET']],
-    ["select 1 into outfile '/exports/a'", ['INTO OUTFILE']],
+    ['flush privileges; alter database character set utf8', []],
     ["drop database a; prepare s from 'create database a'", []],
-  ])('are named if experiments may not send them, unless they reach only copies: %s', async (sql, names) => {
-    passed.length = 0;
-    await rewrite(sql);
-    expect(passed).toEqual(names);
-  });
+  ])('are passed on, and named if they outlast the copies: %s', async (sql, names) =>
+    expect(await namedBy(() => rewrite(sql))).toEqual(names),
+  );
 
   it('are refused for a change of a system database, even with a global assignment', () =>
     expect(rewrite('set statement a = 1, global b = 2 for delete from mysql.user')).rejects.toThrow(Refusal));
@@ -389,11 +440,22 @@ describe('the commands of Redis', () => {
   );
 
   it.each([
+    ['fcall a 0', []],
+    ['config set notify-keyspace-events Ex', ['CONFIG SET']],
+  ])('are passed on, and named if they outlast the copies: %s', async (line, names) =>
+    expect(await namedBy(() => rewrite(...line.split(' ')))).toEqual(names),
+  );
+
+  it.each([
     [['MOVE', 'key', '0']],
     [['copy', 'a b', 'c', 'replace', 'db', '0']],
     [['client', 'kill', 'type', 'normal']],
     [['eval', "redis.call('select', 0)", '0']],
     [['reset']],
+    [['config', 'rewrite']],
+    [['config', 'set', 'notify-keyspace-events', 'Ex', 'save', '']],
+    [['function', 'load', 'replace', '#!lua name=a']],
+    [['acl', 'deluser', 'a']],
     [['config', 'set', 'hz', '10', 'maxmemory-policy', 'allkeys-lru']],
     [['evalsha', 'a1', '0', 'flushall']],
     [['script', 'load', "redis.call ( 'copy', 'a', 'b', 'db', 0)"]],
@@ -420,6 +482,8 @@ describe('the commands of MongoDB', () => {
     { aggregate: 'a', pipeline: [{ $out: { db: 'b', coll: 'c' } }], $db: 'a' },
     { aggregate: 'a', pipeline: [{ $merge: 'b' }], $db: 'local' },
     { dropDatabase: 1, $db: 'local' },
+    { dropUser: 'a', $db: 'admin' },
+    { setParameter: 1, ttlMonitorEnabled: false, $db: 'admin' },
     { commandOfTheFuture: 1, $db: 'admin' },
   ])('refuse %j', (command) =>
     expect(rewriteMessage(encodeMongodb(command), { copyFor: copyOf, passedOn })).rejects.toThrow(Refusal),

@@ -1,7 +1,7 @@
 import type { Statement } from '../../../../programs/api/sql.ts';
 
-/** These statements take privileges away from the accounts that they list. */
-const REMOVALS = ['drop|rename user|role', 'create or replace user|role'];
+/** These statements take privileges or a password away from the accounts that they list. */
+const REMOVALS = ['alter|drop|rename user|role', 'create or replace user|role'];
 /** The keywords that can precede a `DEFINER` clause. Elsewhere, `definer` is a column. */
 const DEFINER = 'create|alter|replace|undefined|merge|temptable definer =';
 /** Matches the text of a statement that can use or remove another account. */
@@ -16,15 +16,24 @@ export interface Removal {
   readonly users: readonly string[];
 }
 
-/** Returns the accounts that a statement drops or replaces, or whose server-wide privileges it revokes. */
+/** Returns the accounts that a statement drops, replaces or alters, or whose server-wide privileges it revokes. */
 export function removalBy(statement: Statement): Removal | null {
   const isRevoke = isServerWideGrant(statement) && statement.hasVerb('revoke');
-  const phrase = isRevoke ? 'revoke' : REMOVALS.find((each) => statement.hasVerb(each));
+  const [phrase, before] =
+    [
+      ...REMOVALS.map((each) => [each, `${each} if? exists?`] as const),
+      ['set password', 'password for'] as const,
+      ['set default role', 'for|to'] as const,
+      ...(isRevoke ? [['revoke', 'from'] as const] : []),
+      ...(statement.has('identified') ? [['grant', 'to'] as const] : []),
+    ].find(([each]) => statement.hasVerb(each)) ?? [];
   if (phrase === undefined) return null;
-  const [first = Infinity] = statement.afterEach(isRevoke ? 'from' : `${phrase} if? exists?`);
+  const [first] = statement.afterEach(before ?? '');
+  if (first === undefined) return { command: statement.spelling(phrase), users: ['current_user'] };
+  const isCurrent = (at: number): boolean => statement.is('current_user', at) || statement.is('user (', at);
   const users = statement
     .positions((at) => at === first || (at > first && statement.is(',', at - 1)))
-    .map((at) => (statement.is('current_user', at) ? 'current_user' : statement.value(at)));
+    .map((at) => (isCurrent(at) ? 'current_user' : statement.value(at)));
   return { command: statement.spelling(phrase), users };
 }
 

@@ -86,7 +86,7 @@ export class MariadbDatabases {
           () => false,
         ),
       copyOf: (name) => this.use(client, name),
-      passedOn: (command) => guard.passedOn(command),
+      passedOn: (command, isHarmless) => guard.passedOn(command, isHarmless, isDisposable),
       refuse(what) {
         if (!isDisposable) throw beyondCopy(what);
       },

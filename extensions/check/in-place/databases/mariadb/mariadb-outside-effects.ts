@@ -19,14 +19,16 @@ const VERBS = [
 /** These words are verbs only at the start, because each may also name a column. */
 const FIRST_WORD =
   'grant|revoke|install|uninstall|kill|shutdown|restart|flush|reset|purge|binlog|backup|clone';
+const HARMLESS = /(?:USER|ROLE|PASSWORD|GRANT|REVOKE|INDEX|XA PREPARE)$/;
+const HARMLESS_VARIABLE = /^(?:log_bin_trust_function_creators|max_connections|max_allowed_packet)$/;
 
 /** Names the command in a statement whose effect would be outside its database. */
 export function outsideEffectOf(statement: Statement): string | undefined {
   const verb = statement.is(FIRST_WORD) ? FIRST_WORD : VERBS.find((phrase) => statement.hasVerb(phrase));
   if (verb !== undefined) return statement.spelling(verb);
   if (statement.hasVerb('grant|revoke|kill')) return statement.spelling('grant|revoke|kill');
-  const scope = globalScope(statement);
-  if (scope !== undefined) return `SET ${scope.toUpperCase()}`;
+  const [scope] = globalScopes(statement);
+  if (scope !== undefined) return `SET ${statement.name(scope).toUpperCase()}`;
   if (statement.has('into outfile|dumpfile')) return statement.spelling('into outfile|dumpfile');
   if (statement.is('create') && statement.has('soname')) return 'CREATE FUNCTION with SONAME';
   if (!statement.is('prepare') && !statement.has('execute immediate')) return undefined;
@@ -37,17 +39,25 @@ export function outsideEffectOf(statement: Statement): string | undefined {
     .find((command) => command !== undefined);
 }
 
-/** The first server-wide scope among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
-function globalScope(statement: Statement): string | undefined {
-  const isAssigned = (scope: number): boolean => {
-    const variable = statement.is('.', scope + 1) ? scope : scope + 1;
-    return statement.is('=|:=|:', statement.lastPart(variable) + 1);
-  };
+/** The positions of the server-wide scopes among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
+function globalScopes(statement: Statement): readonly number[] {
   return statement
     .afterEach(statement.hasVerb('set') ? 'set|, @? @?' : 'set @ @')
-    .filter(isAssigned)
-    .map((at) => statement.name(at))
-    .find((name) => ['global', 'persist', 'persist_only'].includes(name));
+    .filter((at) => statement.is('=|:=|:', variableAt(statement, at) + 1))
+    .filter((at) => ['global', 'persist', 'persist_only'].includes(statement.name(at)));
+}
+
+const variableAt = (statement: Statement, scope: number): number =>
+  statement.lastPart(statement.is('.', scope + 1) ? scope : scope + 1);
+
+/** Whether a command for the whole server destroys nothing, provided that it changes no account that has privileges. */
+export function isHarmless(statement: Statement, command: string): boolean {
+  if (command !== 'SET GLOBAL') return HARMLESS.test(command);
+  const [first = 0] = globalScopes(statement);
+  // In MySQL, a scope also applies to the later assignments that have none.
+  return statement
+    .positions((at) => at > first && statement.is('=|:=|:', at) && !statement.is(':', at - 1))
+    .every((at) => HARMLESS_VARIABLE.test(statement.name(at - 1)));
 }
 
 /** Replaces a query or an execution of such a command by a query that fails. */

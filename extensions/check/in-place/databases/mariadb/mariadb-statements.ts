@@ -1,6 +1,7 @@
 import { classify } from '../../../../programs/api/calls.ts';
 import { replaceTokens, statementsOf, stringLiteral, tableReferences } from '../../../../programs/api/sql.ts';
 import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
+import { inRoutine } from '../data-guard.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import {
   definers,
@@ -17,7 +18,7 @@ import {
   usedDatabases,
 } from './mariadb-names.ts';
 import type { KnownDatabases } from './mariadb-names.ts';
-import { outsideEffectOf } from './mariadb-outside-effects.ts';
+import { isHarmless, outsideEffectOf } from './mariadb-outside-effects.ts';
 
 /** What the rewriting of statements needs from their server. */
 export interface MariadbContext extends KnownDatabases {
@@ -27,8 +28,8 @@ export interface MariadbContext extends KnownDatabases {
   runUnrestricted(sql: string): Promise<boolean>;
   /** Returns the name of the copy, which is made if the original exists. The server's own databases keep their names. */
   copyOf(name: string): Promise<string>;
-  /** Records a statement that affects the whole server. */
-  passedOn(command: string): void;
+  /** Records a statement that affects the whole server, and throws unless it is harmless. */
+  passedOn(command: string, isHarmless: boolean): void;
   /** Throws because something could change an original, unless that is allowed. */
   refuse(what: string): void;
 }
@@ -48,6 +49,12 @@ const SERVER_WIDE = [
   'set global|persist|persist_only|password',
   'set default role',
   'install|uninstall|kill',
+];
+/** The statements that an experiment may not send, but that leave nothing behind outside the copy. */
+const TRACELESS = [
+  'flush local|no_write_to_binlog? privileges|tables|table|hosts|status|query',
+  'reset query cache',
+  'alter database|schema',
 ];
 /** The tables of these engines keep their rows in other tables, which may be originals. */
 const REMOTE_ENGINE = /^(?:federated|connect|spider)$/;
@@ -91,13 +98,19 @@ export class MariadbRewriter {
     return isDone ? { ...batch, sql: 'do 0' } : batch;
   }
 
-  private async rewriteStatements(sql: string, statements: readonly Statement[]): Promise<RewrittenBatch> {
+  private async rewriteStatements(
+    sql: string,
+    statements: readonly Statement[],
+    isOfRoutine = false,
+  ): Promise<RewrittenBatch> {
     const replacements = new Map<Token, string>();
     const parameters = statements.flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'parameter'));
     const nameParameters: number[] = [];
     let mayChangeSchema = false;
+    const ofRoutines = new Set(isOfRoutine ? statements : routineStatements(statements));
     for (const statement of statements) {
       const tables = tableReferences(statement);
+      const isInRoutine = ofRoutines.has(statement);
       const replace = async (at: number, map: (value: string) => Promise<string>): Promise<void> => {
         const token = statement.token(at);
         const name = await map(statement.value(at));
@@ -121,10 +134,14 @@ export class MariadbRewriter {
         if (isConstant(statement, at)) {
           const { syntax } = statement;
           const constant = statement.value(at);
-          const { sql: text } = await this.rewriteStatements(constant, statementsOf(constant, syntax));
+          const { sql: text } = await this.rewriteStatements(
+            constant,
+            statementsOf(constant, syntax),
+            isInRoutine,
+          );
           if (text !== constant) replacements.set(statement.token(at), stringLiteral(text, syntax));
         } else this.confine(statements, replacements);
-      this.checkReach(statement, tables);
+      this.checkReach(statement, tables, isInRoutine);
       if (changesEscapes(statement) && sql.includes('\\', statement.tokens.at(-1)?.end))
         this.context.refuse('a batch that changes the meaning of its own backslashes');
       mayChangeSchema ||= statement.has('create|alter|drop|rename|execute');
@@ -192,16 +209,21 @@ export class MariadbRewriter {
   }
 
   /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
-  private checkReach(statement: Statement, tables: readonly TableReference[]): void {
+  private checkReach(statement: Statement, tables: readonly TableReference[], isInRoutine: boolean): void {
     const { context } = this;
+    const passOn = (command: string): void =>
+      context.passedOn(
+        isInRoutine ? inRoutine(command) : command,
+        isInRoutine || isHarmless(statement, command),
+      );
     const removal = removalBy(statement);
     const user = removal?.users.find((each) => each === 'current_user' || context.hasPrivileges(each));
     if (removal !== null && user !== undefined)
       context.refuse(`${removal.command} for ${user}, an account with privileges`);
     const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
-    if (serverWide !== undefined) return context.passedOn(statement.spelling(serverWide));
+    if (serverWide !== undefined) return passOn(statement.spelling(serverWide));
     if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
-    if (isServerWideGrant(statement)) context.passedOn(statement.spelling('grant|revoke'));
+    if (isServerWideGrant(statement)) passOn(statement.spelling('grant|revoke'));
     if (statement.hasVerb('grant|revoke')) return;
     if (statement.is('shutdown')) context.refuse('SHUTDOWN');
     if (
@@ -211,9 +233,11 @@ export class MariadbRewriter {
       context.refuse('a table whose engine connects to a server');
     if (this.changesSystemDatabase(statement, tables))
       context.refuse('a statement that changes a system database such as mysql');
-    const isConfined = changedDatabases(statement).length + dynamicTexts(statement).length > 0;
+    const isConfined =
+      changedDatabases(statement).length + dynamicTexts(statement).length > 0 ||
+      (TRACELESS.some((phrase) => statement.is(phrase)) && !statement.has('read lock'));
     const command = isConfined ? undefined : outsideEffectOf(statement);
-    if (command !== undefined) context.passedOn(command);
+    if (command !== undefined) passOn(command);
   }
 
   private changesSystemDatabase(statement: Statement, tables: readonly TableReference[]): boolean {
@@ -237,6 +261,19 @@ export class MariadbRewriter {
       (this.isInSystemDatabase && (written.length === 0 || statement.has('rename')))
     );
   }
+}
+
+/** The statements of a batch that belong to the definition of a routine or a trigger, and so do not run now. */
+function routineStatements(batch: readonly Statement[]): readonly Statement[] {
+  let depth = 0;
+  return batch.filter((statement) => {
+    const defines =
+      statement.is('create') && statement.has('procedure|function|trigger') && !statement.has('soname');
+    if (depth <= 0 && !defines) return false;
+    const closes = statement.is('end') && !statement.is('end if|loop|while|repeat|case|for');
+    depth += statement.afterEach('begin').length - statement.afterEach('begin end').length - Number(closes);
+    return true;
+  });
 }
 
 /** The position of each expression whose value the server runs as a statement. */

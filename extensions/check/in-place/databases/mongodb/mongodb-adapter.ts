@@ -62,7 +62,7 @@ export class MongodbAdapter implements DatabaseAdapter {
       rewrite: (unit) =>
         (this.context.isDisposable ? observeMessage : rewriteMessage)(unit, {
           copyFor: (database, command) => this.use(client, database, command),
-          passedOn: (command) => this.context.guard.passedOn(command),
+          passedOn: (...command) => this.context.guard.passedOn(...command),
         }),
     };
   }

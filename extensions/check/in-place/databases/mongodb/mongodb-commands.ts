@@ -24,13 +24,15 @@ const HARMLESS_COMMAND =
   /^(?:(?:commit|abort)Transaction|(?:start|end|refresh|kill)Sessions?|killCursors|currentOp|explain|logout|whatsmyuri|(?:get|list|replSetGet)[A-Z]\w*|\w+(?:Status|Stats|Info))$/;
 const USER_COMMAND = /^(?:create|update|drop|grant|revoke)\w*(?:User|Role)/;
 const SETTING_COMMAND = /^(?:set[A-Z]\w*|configureFailPoint|replSet(?:Initiate|Reconfig))$/;
+const HARMLESS_FIELD =
+  /^(?:setParameter|lsid|\$\w+|api[A-Z]\w+|transactionLifetimeLimitSeconds|maxTransactionLockRequestTimeoutMillis)$/;
 
 /** What the rewriting of a connection's commands needs from its server. */
 export interface MongodbContext {
   /** Returns the name of the copy for a command on a database. */
   copyFor(this: void, database: string, command: Document): Promise<string>;
-  /** Records a command that affects the whole server. */
-  passedOn(this: void, command: string): void;
+  /** Records a command that affects the whole server, and throws unless it is harmless. */
+  passedOn(this: void, command: string, isHarmless: boolean): void;
 }
 
 /**
@@ -95,7 +97,7 @@ export async function rewriteMessage(
     );
   }
   if (SYSTEM_DATABASE.test(database)) {
-    if (USER_COMMAND.test(name) || SETTING_COMMAND.test(name)) passedOn(name);
+    if (USER_COMMAND.test(name) || SETTING_COMMAND.test(name)) passedOn(name, destroysNothing(command, name));
     else if (!isHarmless(command, name))
       throw beyondCopy(`MongoDB's ${name} on the system database ${database}`);
     return message;
@@ -106,6 +108,12 @@ export async function rewriteMessage(
   if (parseMessage(rewritten)?.body['$db'] !== copy)
     throw new CopyRefusal(`a ${name} command of MongoDB cannot be redirected to a copy`);
   return rewritten;
+}
+
+/** Whether a command for the whole server only adds something, or sets a time limit of transactions. */
+function destroysNothing(command: Document, name: string): boolean {
+  if (name !== 'setParameter') return /^(?:create|grant|replSetInitiate$)/.test(name);
+  return Object.keys(command).every((key) => HARMLESS_FIELD.test(key));
 }
 
 /** Whether a command changes nothing in a system database. */

@@ -157,8 +157,23 @@ describe('a copy', () => {
     expect(await hub.finish()).toEqual([
       expect.stringContaining('REASSIGN OWNED for a role that owns'),
       expect.stringContaining('shop has changed during the check (items, orders, orders_id_seq)'),
-      expect.stringMatching(/not undone: CREATE ROLE$/),
+      expect.stringMatching(/the check: CREATE ROLE$/),
     ]);
+  });
+
+  it('changes only the roles that the tests have created, and drops those at the end', async () => {
+    const hub = new OpenHub('postgres', port);
+    const client = await connect(await hub.port());
+    await client.run('create role fresh');
+    await client.run("alter role fresh login; alter role lockstep set work_mem = '7MB'");
+    const later = await connect(await hub.port());
+    expect(await later.run('show work_mem')).toBe('7MB');
+    await expect(later.run("alter role app password 'other'")).rejects.toThrow('terminated');
+    expect(await hub.finish()).toContainEqual(
+      expect.stringContaining('ALTER ROLE for the existing role app'),
+    );
+    expect(await run(port, 'show work_mem')).not.toBe('7MB');
+    expect(await run(port, "select count(*) from pg_roles where rolname = 'fresh'")).toBe('0');
   });
 
   it('runs a block that creates a trigger, unless that gets a statement on the original', async () => {

@@ -155,7 +155,9 @@ export class PostgresAdapter implements DatabaseAdapter {
         !isDisposable && databases.hasSharedObjects({ address: client.address, role }, name, as),
       originalThatKeeps: async (name) =>
         isDisposable ? null : databases.originalThatKeeps(client, role, name),
-      passedOn: (command) => guard.passedOn(command),
+      isOriginalRole: (name) => databases.originalRoles.has(name),
+      createsRole: (name) => void databases.createdRoles.add(name),
+      passedOn: (command, isHarmless) => guard.passedOn(command, isHarmless, isDisposable),
     };
   }
 }

@@ -17,6 +17,10 @@ const NO_SUCH_DATABASE = '3D000';
 /** The databases that the tests use on one PostgreSQL server: copies, or with `--disposable` the originals. */
 export class PostgresDatabases {
   readonly copies = new CopyTable<PostgresCopy>();
+  /** The roles that existed when the first copy was made. */
+  originalRoles: ReadonlySet<string> = new Set();
+  /** The roles in the tests' CREATE ROLE. New ones end with the copies, because the next run could not change them. */
+  readonly createdRoles = new Set<string>();
   private readonly context: ServerContext;
   /** Copies are made one at a time, because PostgreSQL cannot copy a database in which another session is open. */
   private readonly queue = new TaskQueue();
@@ -83,6 +87,9 @@ export class PostgresDatabases {
         );
         await dropDatabase(session, name);
       }
+      // The server keeps a role that another database has come to need.
+      for (const role of this.createdRoles.difference(this.originalRoles))
+        await session.query(`drop role if exists ${quoteIdentifier(role)}`).catch(() => undefined);
     });
   }
 
@@ -123,7 +130,7 @@ export class PostgresDatabases {
     return database;
   }
 
-  /** Finds out what a role may do, and removes the copies that killed runs have left behind. */
+  /** Finds out what a role may do and which roles exist, and removes the copies that killed runs have left behind. */
   private async findAdmin(login: Login): Promise<Admin> {
     try {
       return await inMaintenanceDatabase(login, async (session) => {
@@ -131,6 +138,7 @@ export class PostgresDatabases {
           this.context.names.isLeftOver(each),
         ))
           await dropDatabase(session, name).catch(() => undefined); // Somebody is looking at it.
+        this.originalRoles = new Set(await session.list('select rolname from pg_roles'));
         return adminOf(login, session);
       });
     } catch (error) {

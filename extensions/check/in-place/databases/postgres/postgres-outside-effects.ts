@@ -27,9 +27,8 @@ export function outsideEffectOf(statement: Statement): string | undefined {
   if (statement.hasVerb('grant|revoke') && !statement.has('on')) return statement.spelling('grant|revoke');
   if (statement.hasVerb('grant|revoke|comment|security') && statement.has(SHARED_OBJECT))
     return `${statement.spelling('grant|revoke|comment|security')} ${statement.spelling(SHARED_OBJECT)}`;
-  if (statement.is('copy') && (statement.has('from|to program') || hasStringAfter(statement, 'to')))
-    return 'COPY with a file or a program';
-  const call = statement.afterEach('(').find((at) => FUNCTION.test(statement.name(at - 2)));
+  if (statement.hasVerb('copy') && copiesOutside(statement)) return 'COPY with a file or a program';
+  const [call] = callsOf(statement, FUNCTION);
   if (call !== undefined) return `${statement.name(call - 2)}()`;
   if (!statement.is('do') && !hasStringAfter(statement, 'execute')) return undefined;
   return statement
@@ -38,6 +37,18 @@ export function outsideEffectOf(statement: Statement): string | undefined {
     .map((inner) => outsideEffectOf(inner))
     .find((command) => command !== undefined);
 }
+
+/** The position of the first argument in each call of some functions. */
+export function callsOf(statement: Statement, name: RegExp): readonly number[] {
+  return statement.hasVerb('grant|revoke')
+    ? []
+    : statement.afterEach('(').filter((at) => name.test(statement.name(at - 2)));
+}
+
+/** The query of a COPY may have a string after TO as well, in `SIMILAR TO`. */
+const copiesOutside = (statement: Statement): boolean =>
+  !statement.has('to|from stdout|stdin') &&
+  (statement.has('from|to program') || hasStringAfter(statement, 'to'));
 
 /** A single word, such as `load`, may just as well be a column after THEN. */
 const isInBlock = (statement: Statement, phrase: string): boolean =>

@@ -1,3 +1,4 @@
+import { quoteIdentifier } from '../../../../programs/api/postgres.ts';
 import {
   isCatalog,
   replaceTokens,
@@ -6,9 +7,10 @@ import {
   tableReferences,
 } from '../../../../programs/api/sql.ts';
 import type { Statement, Syntax, TableReference, Token } from '../../../../programs/api/sql.ts';
+import { inRoutine } from '../data-guard.ts';
 import { CopyRefusal, beyondCopy } from '../database-server.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
-import { outsideEffectOf } from './postgres-outside-effects.ts';
+import { callsOf, outsideEffectOf } from './postgres-outside-effects.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
 
 /** What the rewriting of a connection's statements needs from its server. */
@@ -25,15 +27,20 @@ export interface PostgresContext {
   hasSharedObjects(role: string | null, as: 'owner' | 'grantee'): Promise<boolean>;
   /** Returns an original database that depends on a role, if only such originals of copies keep it from being dropped. */
   originalThatKeeps(role: string): Promise<string | null>;
+  /** Whether a role existed before the check. */
+  isOriginalRole(role: string): boolean;
+  /** Records a role that the tests create. */
+  createsRole(role: string): void;
   /** Records code that may raise an error because it sees the name of the copy. */
   guardsOnName(): void;
-  /** Records a statement that affects the whole server. */
-  passedOn(command: string): void;
+  /** Records a statement that affects the whole server, and throws unless it is harmless. */
+  passedOn(command: string, isHarmless: boolean): void;
 }
 
 /** The parameters of a statement that hold the name of a database, by their number, with the way to map each. */
 export type NameParameters = ReadonlyMap<number, 'forChange' | 'forLookup'>;
 
+const ROUTINE = 'create or? replace? function|procedure';
 const NAME_SOURCES = { column: /^(?:datname|catalog_name|\w+_catalog)$/, call: 'current_database ( )' };
 const PATTERN_OPERATORS = ['not? like|ilike|similar to?', '!? ~ ~? *?'];
 const LISTS_DATABASES = /^pg_(?:database|stat_\w+)$/;
@@ -46,6 +53,13 @@ const REMOTE_FUNCTION = /^dblink(?:_exec|_connect|_connect_u)?$/;
 const BEFORE_DATABASE = 'alter|on|in database';
 /** The beginnings of the statements that can change another database. */
 const DATABASE_VERBS = ['alter|grant|revoke', 'comment|security on|label', 'drop|reassign owned by'];
+/** The commands that an experiment may not send, but that leave nothing behind outside the copy. */
+const TRACELESS = /^(?:CHECKPOINT|LOAD|pg_stat_reset\(\)|dblink\w+\(\))$/;
+/** The commands for the whole server that destroy nothing. {@link refuseDynamicNames} checks those on a database. */
+const HARMLESS =
+  /^(?:CREATE (?:ROLE|USER|GROUP)|GRANT|(?:ALTER|\w+ ON) DATABASE|PREPARE TRANSACTION|\w+ PREPARED|pg_(?:switch_wal|logical_emit_message)\(\))$/;
+/** The phrases that the roles follow which a statement changes or drops. */
+const BEFORE_ROLES = ['alter|drop role|user|group if? exists?', 'on role', 'from'];
 
 /**
  * Rewrites a batch so that it affects only copies.
@@ -66,6 +80,8 @@ class BatchRewrite {
   readonly replacements = new Map<Token, string>();
   readonly parameters = new Map<number, 'forChange' | 'forLookup'>();
   private readonly context: PostgresContext;
+  /** The roles that the current branch of the batch creates. If one exists, the rest of that branch does not run. */
+  private readonly newRoles = new Set<string>();
 
   constructor(context: PostgresContext) {
     this.context = context;
@@ -76,7 +92,6 @@ class BatchRewrite {
     await this.refuseOwnedObjects(statement);
     await this.refuseKeptRoles(statement);
     refuseOtherConnections(statement);
-    refuseFileWrites(statement);
     for (const at of changedDatabases(statement)) await this.rename(statement, at, 'forChange');
     for (const at of [...qualifyingDatabases(statement, tables), ...databaseArguments(statement)])
       await this.rename(statement, at, 'forLookup');
@@ -87,8 +102,34 @@ class BatchRewrite {
       if (!patterns.includes(at)) await this.rename(statement, at, mapping);
     this.limitSignals(statement);
     await this.rewriteCode(statement);
+    await this.passOn(statement);
+  }
+
+  /** Reports a statement that acts outside its database even after the rewriting. */
+  private async passOn(statement: Statement): Promise<void> {
+    const { context, newRoles } = this;
+    if (statement.is('end|else|elsif|elseif|when|exception')) newRoles.clear();
     const command = serverWideCommand(statement);
-    if (command !== undefined) this.context.passedOn(command);
+    if (command === undefined || TRACELESS.test(command)) return;
+    if (statement.hasVerb(ROUTINE)) return context.passedOn(inRoutine(command), true);
+    for (const at of statement.afterEach('create role|user|group'))
+      if (statement.isName(at)) {
+        newRoles.add(statement.value(at));
+        context.createsRole(statement.value(at));
+      }
+    const roles = changedRoles(statement, command);
+    const original = roles.find(
+      (at) =>
+        statement.is('all|current_user|current_role|session_user', at) ||
+        (context.isOriginalRole(statement.value(at)) && !newRoles.has(statement.value(at))),
+    );
+    if (original === undefined) return context.passedOn(command, roles.length > 0 || HARMLESS.test(command));
+    if (!statement.is('set|reset', original + 1))
+      return context.passedOn(`${command} for the existing role ${statement.value(original)}`, false);
+    // A role can have settings for a single database, which end with that database.
+    const { text } = statement.token(original);
+    const copy = quoteIdentifier(await context.forLookup(context.database));
+    this.replacements.set(statement.token(original), `${text} in database ${copy}`);
   }
 
   private async rename(statement: Statement, at: number, mapping: 'forChange' | 'forLookup'): Promise<void> {
@@ -157,13 +198,15 @@ class BatchRewrite {
   /** Rewrites the strings that hold code: the body of a block or a routine, and a constant after EXECUTE. */
   private async rewriteCode(statement: Statement): Promise<void> {
     const { syntax } = statement;
-    const hasBody = statement.hasVerb('do') || statement.hasVerb('create or? replace? function|procedure');
+    const hasBody = statement.hasVerb('do') || statement.hasVerb(ROUTINE);
+    const passedOn = (command: string): void => this.context.passedOn(inRoutine(command), true);
+    const context = statement.hasVerb(ROUTINE) ? { ...this.context, passedOn } : this.context;
     const isCode = (at: number, { kind }: Token): boolean =>
       kind === 'string' && (hasBody ? !statement.is('default|=', at - 1) : isExecuted(statement, at));
     for (const at of statement.positions(isCode)) {
       const code = statement.value(at);
       refuseDynamicNames(statementsOf(code, syntax));
-      const { sql, parameters } = await rewriteBatch(code, syntax, this.context);
+      const { sql, parameters } = await rewriteBatch(code, syntax, context);
       if ([...parameters.values()].includes('forChange'))
         throw beyondCopy('a routine that updates pg_database');
       if (/\bcurrent_(?:database|catalog)\b/i.test(sql) && /\b(?:raise|assert)\b/i.test(sql))
@@ -175,13 +218,6 @@ class BatchRewrite {
 
 const isExecuted = (statement: Statement, at: number): boolean =>
   at === statement.tokens.length - 1 && statement.is('execute', at - 1);
-
-/** The position of the first argument in each call of some functions. */
-function callsOf(statement: Statement, name: RegExp): readonly number[] {
-  return statement.hasVerb('grant|revoke')
-    ? []
-    : statement.afterEach('(').filter((at) => name.test(statement.name(at - 2)));
-}
 
 /** The positions of the databases that a statement creates, changes, drops or uses as a template. */
 function changedDatabases(statement: Statement): readonly number[] {
@@ -244,14 +280,6 @@ function refuseOtherConnections(statement: Statement): void {
   if (statement.hasVerb('copy') && statement.has('from|to program')) throw beyondCopy('COPY with a program');
 }
 
-/** The server runs outside the view, so it would replace a real file. */
-function refuseFileWrites(statement: Statement): void {
-  const toFile = statement.afterEach('to').some((at) => statement.tokens[at]?.kind === 'string');
-  if (statement.hasVerb('copy') && toFile && !statement.has('to|from stdout|stdin'))
-    throw beyondCopy('COPY to a file');
-  if (callsOf(statement, /^lo_export$/).length > 0) throw beyondCopy('lo_export');
-}
-
 /** Whether a statement runs a text as SQL. `EXECUTE` also names a privilege, and the function of a trigger. */
 function runsDynamicSql(statement: Statement): boolean {
   const [trigger = Infinity] = statement.afterEach('create or? replace? constraint|event? trigger');
@@ -304,4 +332,13 @@ function serverWideCommand(statement: Statement): string | undefined {
     statement.is('do') ||
     isExecuted(statement, statement.tokens.length - 1);
   return isConfined ? undefined : outsideEffectOf(statement);
+}
+
+/** The positions of the roles that a command changes. It has none if its text is computed. */
+function changedRoles(statement: Statement, command: string): readonly number[] {
+  if (!/^(?:(?:ALTER|DROP|\w+ ON) (?:ROLE|USER|GROUP)|REVOKE)$/.test(command)) return [];
+  const [first] = BEFORE_ROLES.flatMap((phrase) => statement.afterEach(phrase));
+  return first === undefined || statement.has('execute')
+    ? []
+    : statement.list(first).filter((at) => statement.isName(at));
 }

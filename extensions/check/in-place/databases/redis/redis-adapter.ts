@@ -93,7 +93,11 @@ export class RedisAdapter implements DatabaseAdapter {
           return unit;
         }
         await this.evictions?.reserve(unit.length);
-        return rewriteCommand(unit, { select, flushAll, passedOn: (command) => guard.passedOn(command) });
+        return rewriteCommand(unit, {
+          select,
+          flushAll,
+          passedOn: (...command) => guard.passedOn(...command),
+        });
       },
       regroup(data) {
         const replies: Buffer[] = [];

@@ -2,9 +2,12 @@ import { encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
 import { Refusal, beyondCopy } from '../database-server.ts';
 import { outsideEffectOf } from './redis-outside-effects.ts';
 
-/** These commands reach beyond the selected database, evict its keys, or end the connections of other programs. */
+/** These commands reach beyond the selected database, or end the connections of other programs. */
 const UNSAFE_COMMAND =
   /^(?:(?:swapdb|move|migrate|reset|shutdown|debug|replicaof|slaveof|failover|sentinel) |cluster (?:slots|shards|nodes)|client (?:kill|pause)|function flush)/i;
+/** The commands for the whole server that destroy nothing. Every client must expect a flush of the scripts' cache. */
+const HARMLESS =
+  /^(?:config set(?: notify-keyspace-events \S*| maxmemory-policy noeviction)+$|function load (?!replace )|script flush|memory purge|(?:bg)?save)/i;
 const SCRIPT_COMMAND = /^(?:eval|script|function)/i;
 const UNSAFE_SCRIPT =
   /call\s*[({]\s*(?:['"]|\[\[)(select|flushall|swapdb|move|migrate|copy(?=[^)]*['"]db['"]))['"\]]/i;
@@ -26,8 +29,8 @@ export interface RedisContext {
   select(index: number): Promise<number>;
   /** Lets all later copies start empty, and returns the indexes of the existing ones that the connection may use. */
   flushAll(): readonly number[];
-  /** Records a command that affects the whole server. */
-  passedOn(command: string): void;
+  /** Records a command that affects the whole server, and throws unless it is harmless. */
+  passedOn(command: string, isHarmless: boolean): void;
 }
 
 /**
@@ -58,7 +61,8 @@ export async function rewriteCommand(unit: Buffer, context: RedisContext): Promi
   const unsafe = unsafePartOf(verb, args);
   if (unsafe !== undefined) throw beyondCopy(`Redis's ${unsafe.trim().toUpperCase()}`);
   const serverWide = outsideEffectOf(verb, args[1]);
-  if (serverWide !== undefined) context.passedOn(serverWide);
+  if (serverWide !== undefined && verb !== 'FCALL')
+    context.passedOn(serverWide, HARMLESS.test(args.join(' ')));
   const selected = selectedBy(args);
   if (selected !== null) return encodeCommand([verb, String(await context.select(selected))]);
   if (verb === 'FLUSHALL') return encodeCommand(['EVAL', FLUSH, '0', ...context.flushAll().map(String)]);
@@ -76,8 +80,6 @@ export async function rewriteCommand(unit: Buffer, context: RedisContext): Promi
 
 function unsafePartOf(verb: string, args: readonly string[]): string | undefined {
   if (verb === 'COPY' && args.slice(3).some((option) => /^db$/i.test(option))) return 'COPY with DB';
-  if (verb === 'CONFIG' && /^config set(?: .*)? maxmemory(?: |-policy (?!noeviction))/i.test(args.join(' ')))
-    return 'CONFIG SET MAXMEMORY';
   const inScript = SCRIPT_COMMAND.test(verb)
     ? (UNSAFE_SCRIPT.exec(args.join(' '))?.[1] ?? args.find((arg) => UNSAFE_ARGUMENT.test(arg)))
     : undefined;
