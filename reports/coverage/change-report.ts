@@ -24,7 +24,7 @@ export interface ChangeSummary {
   };
   /** The outermost changed points that no run has reached. */
   readonly missed: readonly ListedPoint[];
-  /** What the runs have left unchecked, whatever other runs do. */
+  /** What the runs together have left unchecked. */
   readonly gaps: readonly Claim[];
   readonly realMs: number;
 }

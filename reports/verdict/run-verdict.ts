@@ -18,13 +18,11 @@ export interface JudgedRun extends RunEvidence {
   readonly properties?: readonly PropertyInfo[];
   readonly required?: readonly string[];
   readonly recheck?: RecheckReport;
-  /** Leaves out the gaps that other runs may close. */
-  readonly isShard?: boolean;
 }
 
 /** The verdict of a single run or a replay, which is that of a campaign of one run. */
 export function runVerdict(run: JudgedRun): Verdict {
-  const { result, required = [], claims = [], findings = [], recheck, isShard = false } = run;
+  const { result, required = [], claims = [], findings = [], recheck } = run;
   const { properties, violation, neverStarted } = result;
   const tallies = new PropertyTallies();
   tallies.add(properties);
@@ -46,7 +44,6 @@ export function runVerdict(run: JudgedRun): Verdict {
     claims: [...findings, ...claims],
     // No other seed can do better for a program that never starts.
     isSingleRun: neverStarted === undefined,
-    isShard,
   };
   return campaignVerdict(withFixCheck(campaign, recheck));
 }

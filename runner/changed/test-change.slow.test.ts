@@ -22,7 +22,8 @@ export default defineSystem({
   nodes: { a: counter },
   requests: { a: ['add'] },
   faults: [],
-  properties: [always('natural', (world) => (world.state('a') ?? 0) >= 0), always('finite', () => true)],
+  properties: [always('natural', (world) => (world.state('a') ?? 0) >= 0), always('finite', (world) => world.state('a') !== Infinity)],
+  responses: 'none',
 });
 `;
 
@@ -86,6 +87,23 @@ it('a run that has left something unchecked makes the result incomplete', async 
   project.write({ 'counter.ts': counter({ add: 'count + 2' }), 'system.ts': system });
   await changed();
   expect(project.stdout).toMatch(/^INCOMPLETE[^]*the backup/);
+});
+
+it('does not pass if a request fails in every run', async () => {
+  const app = (status: number) => `import { createServer } from 'node:http';
+    createServer(({ url }, response) => response.writeHead(url === '/' ? 200 : ${status}).end()).listen(80);`;
+  const system = `import { defineSystem, httpClient, program } from 'lockstep';
+    export default defineSystem({
+      nodes: { app: program('./app.mjs'), ann: httpClient() },
+      requests: { ann: [{ url: 'http://app/' }, { url: 'http://app/orders' }] },
+      faults: [],
+      duration: '5s',
+    });`;
+  project.write({ 'web/app.mjs': app(200), 'web/system.ts': system });
+  project.release('second');
+  project.write({ 'web/app.mjs': app(404) });
+  await project.lockstep('--system', 'project/web/system.ts', '--seeds', '1..2', '--changed');
+  expect(project.stdout).toMatch(/^INCOMPLETE[^]*Not checked[^]*\/orders/);
 });
 
 it('leaves out the runs that have not reached the changed function before', async () => {

@@ -1,6 +1,12 @@
 import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { PointTally, coverageSummary, runVerdict } from '../../reports/index.ts';
+import {
+  CampaignTally,
+  PointTally,
+  campaignVerdict,
+  coverageSummary,
+  runVerdict,
+} from '../../reports/index.ts';
 import type { ChangeSummary, Seed } from '../../reports/index.ts';
 import { isExclusion } from '../../sim/checks/property/property-selection.ts';
 import type { Claim } from '../../sim/index.ts';
@@ -36,7 +42,7 @@ interface OpenRun {
 
 /**
  * Tests a change of the code with the runs that reach its functions, until one fails. While a changed branch is not reached,
- * all other runs follow, because they may reach it now.
+ * or anything else is unchecked, all other runs follow, because they may close that gap.
  *
  * @throws {CommandError} if the change or the system cannot be read, or Ctrl-C ends the runs
  */
@@ -72,7 +78,15 @@ export async function testChange(
     return coverageSummary(coverage, changedPoints(coverage.points, change, host.directory)).missed;
   };
   const counts = { stored: 0, seeds: 0, unfit: 0 };
-  const gaps = new Map<string, Claim>();
+  // All runs count as one campaign. A stored scenario may add properties.
+  const properties = [...main.properties];
+  const { from, to, scenario: name } = request;
+  const campaign = new CampaignTally({ scenario: name, from, to, properties, required: main.required });
+  const gaps = (): readonly Claim[] => {
+    if (campaign.runs === 0) return [];
+    const { untested, undecided } = campaignVerdict(campaign.summary(0));
+    return [...untested, ...undecided];
+  };
 
   /** Returns null for a stored scenario of another system, or one that the options do not fit. */
   async function open({ scenario: path, seed }: CandidateRun): Promise<OpenRun | null> {
@@ -97,7 +111,7 @@ export async function testChange(
   const meter = host.progress.work({ total: candidates.length, forMs: null, what: 'runs', atMost: true });
   try {
     for (const [done, candidate] of [...reaching, ...others].entries()) {
-      if (done >= reaching.length && isLocal && missed().length === 0) break;
+      if (done >= reaching.length && isLocal && missed().length + gaps().length === 0) break;
       meter.update({ done, failures: 0, elapsedMs: host.clock() - start });
       const opened = await open(candidate);
       if (opened === null) {
@@ -120,7 +134,8 @@ export async function testChange(
       });
       if (runVerdict(report).outcome === 'violated')
         return { options, seed, passed: counts.stored + counts.seeds };
-      for (const gap of runVerdict({ ...report, isShard: true }).undecided) gaps.set(gap.text, gap);
+      properties.push(...report.properties.filter(({ id }) => !properties.some((each) => each.id === id)));
+      campaign.add({ ...report, observations: new Map(), faults: 0, skipped: 0 });
       counts[candidate.seed === undefined ? 'stored' : 'seeds'] += 1;
       if (reached === undefined) continue;
       tally.add(reached);
@@ -140,7 +155,7 @@ export async function testChange(
     functions: functionsIn(tally.coverage.points).size,
     runs: { ...counts, omitted: candidates.length - counts.stored - counts.seeds - counts.unfit },
     missed: missed(),
-    gaps: [...gaps.values()],
+    gaps: gaps(),
     realMs: host.clock() - start,
   };
 }
