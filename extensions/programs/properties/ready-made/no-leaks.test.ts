@@ -63,7 +63,9 @@ it.each([
   world.exchange(ANN, {});
   pool._idle.pop();
   expect(world.end().violation).toBeNull();
-  expect(world.claims.filter(({ severity }) => severity === 'gap')).toHaveLength(doubts);
+  expect(
+    world.claims.filter(({ severity, scope }) => severity === 'gap' && scope === undefined),
+  ).toHaveLength(doubts);
 });
 
 it('checks 50 s after the last request of the workload', () => {

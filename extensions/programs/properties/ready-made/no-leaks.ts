@@ -1,4 +1,4 @@
-import { missed } from '../../../../sim/checks/property/claim.ts';
+import { gap } from '../../../../sim/checks/property/claim.ts';
 import { formatCount } from '../../../../sim/format/text/number-format.ts';
 import type {
   ProcessTypes,
@@ -215,7 +215,7 @@ function leakedConnections(
         ...(isDoubtful && {
           suspect: () =>
             report.claim?.({
-              ...missed(
+              ...gap(
                 `the ${name} pool of ${view.name(node)}`,
                 'from which one connection was taken and never released, like a leak',
                 'Release it on every path. If the program is meant to keep it, take it at the start.',
