@@ -498,8 +498,9 @@ export default defineConfig({
     },
     {
       // These files iterate over object literals, whose order is that of the source. User-supplied names that
-      // would break this order are rejected.
+      // would break this order are rejected. Freezing has the same result in any order.
       files: [
+        'sim/primitives/values/deep-freeze.ts',
         'sim/faults/fault-table.ts',
         'sim/primitives/values/as-written.ts',
         'scenarios/input/configuration/node-settings.ts',

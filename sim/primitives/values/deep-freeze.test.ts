@@ -23,6 +23,12 @@ it('freezes everything that a value reaches, except for typed arrays and value o
   ]);
 });
 
+it('freezes the items in which a list differs from an earlier one', () => {
+  const freeze = new DeepFreeze();
+  const log = freeze.of(Array.from({ length: 50 }, () => ({})));
+  expect(freeze.of([...log.with(20, {}), {}]).every(Object.isFrozen)).toBe(true);
+});
+
 it('makes the mutators of a collection throw, and adds no others', () => {
   const { map, set } = new DeepFreeze().of({ map: new Map(), set: new Set() });
   expect(() => map.set(1, 1)).toThrow('Cannot change a Map');

@@ -12,6 +12,8 @@ export class DeepFreeze {
   private readonly frozen = new WeakSet<object>();
   /** A copy of the bytes of each typed array, from when it was frozen, and its owner at that time. */
   private readonly copies = new WeakMap<object, { readonly bytes: Uint8Array; readonly owner: string }>();
+  /** The items of the last long array that began with an object, by that object. */
+  private readonly lists = new Map<unknown, readonly unknown[]>();
   private hasViews = false;
 
   of<V>(value: V, owner = ''): V {
@@ -25,6 +27,10 @@ export class DeepFreeze {
         this.hasViews = true;
       }
       if (ArrayBuffer.isView(next) || isValueObject(next)) continue;
+      if (Array.isArray(next)) {
+        this.freezeList(next, pending);
+        continue;
+      }
       for (const part of partsOf(next)) if (isObject(part)) pending.push(part);
       if (isMap(next) || isSet(next)) disableMutators(next);
       else if (Object.prototype.toString.call(next) === '[object Date]')
@@ -32,6 +38,18 @@ export class DeepFreeze {
       Object.freeze(next);
     }
     return value;
+  }
+
+  /** A log is saved again with each new entry. Comparing it with its last version is much faster than a lookup of each item. */
+  private freezeList(list: readonly unknown[], pending: object[]): void {
+    const items = Array.from(list);
+    const last = this.lists.get(items[0]) ?? [];
+    for (let at = 0; at < items.length; at += 1) {
+      const item = items[at];
+      if (isObject(item) && item !== last[at]) pending.push(item);
+    }
+    if (items.length >= LONG_LIST && isObject(items[0])) this.lists.set(items[0], items);
+    Object.freeze(list);
   }
 
   /** Compares the typed arrays in a frozen value with their copies. */
@@ -58,6 +76,8 @@ export interface ByteComparison {
   /** The work that the comparison has taken, in objects. */
   readonly cost: number;
 }
+
+const LONG_LIST = 8;
 
 /** Comparing this many bytes takes about as long as visiting one object. */
 const BYTES_PER_OBJECT = 128;
@@ -86,11 +106,9 @@ function isValueObject(value: object): boolean {
 }
 
 function partsOf(value: object): Iterable<unknown> {
-  if (isMap(value)) return [...value].flat();
+  if (isMap(value)) return [...value.keys(), ...value.values()];
   if (isSet(value) || Array.isArray(value)) return value as Iterable<unknown>;
-  return Object.keys(value)
-    .sort()
-    .map((key): unknown => Reflect.get(value, key));
+  return Object.values(value) as unknown[];
 }
 
 /**

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Outbox, ProcessTypes } from '../../primitives/process/process.ts';
 import { specOf } from '../../testing/scripted-run.ts';
 import { run } from '../../world/run.ts';
-import { strictly } from './strict-run.ts';
+import { strictly, withFrozenEffects } from './strict-run.ts';
 import type { StepObserver } from './strict-run.ts';
 
 const impure: StepObserver = (step, called) => {
@@ -44,6 +44,19 @@ function runOn(members: readonly string[], process: object): void {
   const nodes = spec.system.nodes.map((node) => ({ ...node, process }));
   run(strictly({ ...spec, system: { ...spec.system, nodes } } as typeof spec));
 }
+
+it('finds a saved typed array that has changed, when the node of a quick run restarts', () => {
+  const spec = specOf({ members: ['a'] });
+  const bytes = new Uint8Array(2);
+  const out = { save() {} } as never;
+  const start = (...values: unknown[]) => (values.at(-1) as Outbox<ProcessTypes>).save({ bytes });
+  const nodes = spec.system.nodes.map((node) => ({ ...node, process: { timers: [], start } }));
+  const [{ process }] = withFrozenEffects({ ...spec, system: { ...spec.system, nodes } } as never).system
+    .nodes;
+  process.start(0, null, 1, 0, out);
+  bytes.fill(1);
+  expect(() => process.start(0, { bytes }, 2, 1, out)).toThrow('A typed array from a was changed');
+});
 
 it('names the sender of a typed array that has changed on its way', () => {
   const start = (

@@ -136,6 +136,8 @@ function freezingProcess<T extends ProcessTypes>(
   return {
     timers: process.timers,
     start(self, disk, incarnation, now, out) {
+      const { changedFrom } = freeze.compareBytes([disk]);
+      if (changedFrom !== null) throw changedBytesError(changedFrom, `${node} starts`);
       try {
         return process.start(self, disk, incarnation, now, new FreezingOutbox(out, frozen));
       } catch (error) {
