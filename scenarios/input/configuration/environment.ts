@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { Node, Scalar } from 'yaml';
-import type { Variables } from '../../../sim/index.ts';
+import type { LineCounter, Node, Scalar } from 'yaml';
+import type { FileDiagnostic, Variables } from '../../../sim/index.ts';
 import type { YamlLocation } from '../../../sim/format/yaml/yaml-location.ts';
 import { SETTINGS } from '../settings/table.ts';
 import { pathOf } from '../settings/values.ts';
@@ -80,12 +80,27 @@ function valueOf(name: string, environment: Variables): string | undefined {
   );
 }
 
-/** Returns the paths of the controller's settings whose values are among the given nodes. */
-export function settingsAmong(values: ReadonlySet<unknown>, root: Node): readonly string[] {
+/** Returns a finding for each of the controller's settings whose value is among the given nodes. */
+export function settingsAmong(
+  values: ReadonlySet<unknown>,
+  root: Node,
+  lines: LineCounter,
+): readonly FileDiagnostic[] {
   return [...SETTINGS.map(pathOf), ['controller', 'heartbeat', 'state_sync_interval']]
     .map((path) => pathInFile(root, path))
-    .filter((path) => values.has(valueIn(root, ...path)))
-    .map((path) => path.join('.'));
+    .flatMap((path) => {
+      const value = valueIn(root, ...path);
+      if (!isScalar(value) || !values.has(value)) return [];
+      const { line, col: column } = lines.linePos(value.range?.[0] ?? 0);
+      const remedy = /\$\{\w+:?[-=+?]/.test(value.source ?? '')
+        ? 'write the value itself, or a variable without a default'
+        : 'set its variable for this command';
+      return {
+        line,
+        column,
+        message: `the value of ${path.join('.')} is unknown, so its default applies: ${remedy}`,
+      };
+    });
 }
 
 /** Removes the given nodes from their mappings and lists, because their values are unknown. */

@@ -27,6 +27,20 @@ it.each([
     ]);
 });
 
+it('an unknown setting is reported at its value, with a remedy that fits a shell-style default', () => {
+  const findings = findingsOf(
+    `${COMMON}cluster:\n  dataDir: data\n  electionTimeout: \${T:-5s}\n${WEB}`,
+    'run',
+  );
+  expect(findings.filter(({ incomplete }) => incomplete)).toMatchObject([
+    {
+      line: COMMON.split('\n').length + 2,
+      column: 20,
+      message: expect.stringContaining('write the value') as unknown,
+    },
+  ]);
+});
+
 it('a variable that is not set only warns if no setting depends on it', () => {
   const findings = findingsOf(`${COMMON}cluster: { dataDir: $HOME/data }\n${WEB}`, 'run');
   expect(findings.map(({ incomplete }) => incomplete)).toEqual([undefined]);

@@ -21,10 +21,7 @@ export function fileFindings(parsed: ParsedFile, use: 'check' | 'run'): readonly
   const defects = [
     ...(noEffect === null ? [] : [noEffect]),
     ...missing,
-    ...unknownSettings.map((path) => ({
-      ...START,
-      message: `the value of ${path} is unknown, so its default applies: set its variable for this command`,
-    })),
+    ...unknownSettings,
     ...unreachableAddress(parsed),
     ...mistakesOf(faults),
   ];

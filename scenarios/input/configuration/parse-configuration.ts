@@ -57,8 +57,8 @@ export type ParsedConfiguration =
       readonly isExcerpt: boolean;
       /** The paths of the sections and keys that OpenZiti may read, and that were not checked. */
       readonly unchecked: readonly string[];
-      /** The paths of the settings that have their defaults, because their variables are not set. */
-      readonly unknownSettings: readonly string[];
+      /** The settings that have their defaults, because their variables are not set. */
+      readonly unknownSettings: readonly FileDiagnostic[];
       readonly server: ServerKeys;
       /**
        * Whether Lockstep's own live controller would start with this file, and if not, which required keys
@@ -123,7 +123,7 @@ export function parseConfiguration(
   if (!faults.some(({ path }) => path.endsWith('.address'))) checkApiAddress(root, faulty, incomplete);
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
   // Pass 3: from here on, a setting whose variable is unset counts as omitted.
-  const unknownSettings = settingsAmong(incomplete, root);
+  const unknownSettings = settingsAmong(incomplete, root, source.lines);
   removeNodes(incomplete, root);
   // Pass 4: read what depends on the `raft` section while it is still in the tree.
   const server = serverKeys(root);
