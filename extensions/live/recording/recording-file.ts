@@ -17,17 +17,23 @@ export class RecordingFile {
 
   /**
    * Opens a recording file for appending, and creates it if necessary. An existing file becomes private too, because it
-   * gets the store's data. `failed` is called once if a later write fails, for example on a full disk.
+   * gets the store's data. `failed` is called once if that or a later write fails, for example on a full disk.
    * The controller then continues without recording.
    *
-   * @throws {Error} a system error if the file cannot be opened, or made private
+   * @throws {Error} a system error if the file cannot be opened
    */
   constructor(path: string, failed: (error: Error) => void) {
     this.failed = failed;
     this.file = openSync(path, constants.O_RDWR | constants.O_CREAT | constants.O_APPEND, PRIVATE_FILE);
     const stats = fstatSync(this.file);
     const { size } = stats;
-    if (stats.isFile() && (stats.mode & 0o077) !== 0) fchmodSync(this.file, PRIVATE_FILE);
+    try {
+      if (stats.isFile() && (stats.mode & 0o077) !== 0) fchmodSync(this.file, PRIVATE_FILE);
+    } catch (error) {
+      this.close();
+      failed(error as Error);
+      return;
+    }
     const last = Buffer.alloc(1);
     if (size > 0) readSync(this.file, last, 0, 1, size - 1);
     // A line that was truncated by a crash is terminated, so that it does not merge with the next one.

@@ -1,7 +1,8 @@
-import { appendFileSync, chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, { appendFileSync, chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { readRecording } from './read-recording.ts';
 import type { RecordedStep } from './recorded-step.ts';
@@ -51,6 +52,21 @@ describe('a recording', () => {
     chmodSync(path, 0o644);
     recorded(first);
     expect(statSync(path).mode & 0o777).toBe(0o600);
+  });
+
+  it.runIf(ON_LINUX)('reports a file that it cannot make private, and writes nothing to it', () => {
+    writeFileSync(path, '');
+    chmodSync(path, 0o664);
+    const error = new Error('EPERM');
+    const chmod = vi.spyOn(fs, 'fchmodSync').mockThrow(error);
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      chmod.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const failed = vi.fn();
+    new RecordingFile(path, failed).write(first);
+    expect([failed.mock.calls, statSync(path).size]).toEqual([[[error]], 0]);
   });
 
   it('drops a line truncated by a crash, and continues with the next process start', async () => {
