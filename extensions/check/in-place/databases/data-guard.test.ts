@@ -2,6 +2,9 @@ import { expect, it, vi } from 'vitest';
 import { DataGuard } from './data-guard.ts';
 
 const GONE = new Error('gone');
+const refuse = (command: string): never => {
+  throw new Error(command);
+};
 
 it.each([
   [{ a: '1' }, { a: '1' }, null],
@@ -20,7 +23,7 @@ it.each([
     if (state === GONE) return Promise.reject(GONE);
     return Promise.resolve(new Map(Object.entries(state)));
   });
-  const guard = new DataGuard();
+  const guard = new DataGuard(refuse);
   await Promise.all([guard.watch('shop', read), guard.watch('shop', read)]);
   expect(read).toHaveBeenCalledOnce();
   expect(await guard.finish()).toEqual(warning === null ? [] : [expect.stringContaining(warning)]);
@@ -29,14 +32,13 @@ it.each([
 });
 
 it('names each command for the whole server once', async () => {
-  const guard = new DataGuard();
+  const guard = new DataGuard(refuse);
   for (const command of ['GRANT', 'CREATE ROLE', 'GRANT']) guard.passedOn(command, true);
   expect(await guard.finish()).toEqual([expect.stringMatching(/: CREATE ROLE, GRANT$/)]);
 });
 
-it('passes on a command that may destroy something only if the databases are disposable', async () => {
-  const guard = new DataGuard();
-  expect(() => guard.passedOn('RESET', false)).toThrow('the tests use RESET');
-  guard.passedOn('PURGE', false, true);
-  expect(await guard.finish()).toEqual([expect.stringMatching(/: PURGE$/)]);
+it('refuses a command that may destroy something, and does not name it as passed on', async () => {
+  const guard = new DataGuard(refuse);
+  expect(() => guard.passedOn('RESET', false)).toThrow('RESET');
+  expect(await guard.finish()).toEqual([]);
 });

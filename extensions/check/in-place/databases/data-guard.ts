@@ -1,5 +1,4 @@
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { beyondCopy } from './database-server.ts';
 
 /** A checksum for each part of a database, such as a table or its privileges, by the name that a warning shows. That of an empty part is empty. */
 export type Checksums = ReadonlyMap<string, string>;
@@ -19,6 +18,12 @@ export class DataGuard {
   private readonly serverWide = new Set<string>();
   /** After `finish`: whether an original is known to have changed. */
   hasChangedOriginal = false;
+  private readonly refuse: (command: string) => void;
+
+  /** `refuse` throws, unless the databases are disposable. */
+  constructor(refuse: DataGuard['refuse']) {
+    this.refuse = refuse;
+  }
 
   /** After `finish`: whether every original is known to be unchanged. */
   get areOriginalsIntact(): boolean {
@@ -29,13 +34,9 @@ export class DataGuard {
     this.warnings.add(text);
   }
 
-  /**
-   * Records a command that affects the whole server, such as `CREATE ROLE`, before it is passed on.
-   *
-   * @throws {CopyRefusal} if it may destroy or replace something, unless the databases are disposable
-   */
-  passedOn(command: string, isHarmless: boolean, isDisposable = false): void {
-    if (!isHarmless && !isDisposable) throw beyondCopy(command);
+  /** Records a command that affects the whole server, such as `CREATE ROLE`. Refuses it if it may destroy something. */
+  passedOn(command: string, isHarmless: boolean): void {
+    if (!isHarmless) this.refuse(command);
     this.serverWide.add(command);
   }
 

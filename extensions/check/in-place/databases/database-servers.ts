@@ -6,7 +6,7 @@ import { formatAddress } from '../../agent/messages/messages.ts';
 import type { Address, DatabaseKind, Target } from '../../agent/messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
 import { DataGuard } from './data-guard.ts';
-import { Refusal } from './database-server.ts';
+import { Refusal, beyondCopy } from './database-server.ts';
 import type { DatabaseAdapter, ServerContext } from './database-server.ts';
 import { MariadbAdapter } from './mariadb/mariadb-adapter.ts';
 import { MongodbAdapter } from './mongodb/mongodb-adapter.ts';
@@ -58,7 +58,9 @@ export class DatabaseServers {
     const key = `${kind} ${isLocal ? formatAddress(address).replace(/^.*(?::|\.s\.PGSQL\.)/, '') : formatAddress(address)}`;
     const known = this.servers.get(key);
     if (known !== undefined) return known.server;
-    const guard = new DataGuard();
+    const guard = new DataGuard((command) => {
+      if (!this.isDisposable) throw beyondCopy(command);
+    });
     const server = this.create(kind, { names: this.names, guard, isDisposable: this.isDisposable });
     this.servers.set(key, { address, server, guard });
     return server;

@@ -6,7 +6,6 @@ import {
 } from '../../../programs/databases/mongodb/protocol.ts';
 import { encodeCommand, parseValue } from '../../../programs/databases/redis/protocol.ts';
 import { MARIADB, POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
-import { DataGuard } from './data-guard.ts';
 import { Refusal, beyondCopy } from './database-server.ts';
 import { MariadbRewriter } from './mariadb/mariadb-statements.ts';
 import { NameParameters, withLength } from './mariadb/mariadb-values.ts';
@@ -20,7 +19,7 @@ const unmarked = (sql: string): string => sql.replaceAll('§', '');
 const marked = (sql: string): string => sql.replaceAll('copy_', '§');
 const passed: string[] = [];
 const passedOn = (command: string, isHarmless = true): void => {
-  new DataGuard().passedOn(command, isHarmless);
+  if (!isHarmless) throw beyondCopy(command);
   passed.push(command);
 };
 

@@ -86,7 +86,7 @@ export class MariadbDatabases {
           () => false,
         ),
       copyOf: (name) => this.use(client, name),
-      passedOn: (command, isHarmless) => guard.passedOn(command, isHarmless, isDisposable),
+      passedOn: (...command) => guard.passedOn(...command),
       refuse(what) {
         if (!isDisposable) throw beyondCopy(what);
       },

@@ -157,7 +157,7 @@ export class PostgresAdapter implements DatabaseAdapter {
         isDisposable ? null : databases.originalThatKeeps(client, role, name),
       isOriginalRole: (name) => databases.originalRoles.has(name),
       createsRole: (name) => void databases.createdRoles.add(name),
-      passedOn: (command, isHarmless) => guard.passedOn(command, isHarmless, isDisposable),
+      passedOn: (...command) => guard.passedOn(...command),
     };
   }
 }
