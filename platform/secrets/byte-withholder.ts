@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { ClientStream } from './client-stream.ts';
-import { hideSeen, knownSecrets, maskUncut } from './secrets.ts';
+import { hideSeen, knownSecrets, maskInput } from './secrets.ts';
 import { fromPortable } from '../../sim/primitives/values/portable-json.ts';
 import type { Json } from '../../sim/primitives/values/portable-json.ts';
 import { traceLine } from '../../sim/primitives/values/trace-line.ts';
@@ -47,7 +47,8 @@ const placeOf = ({ connection, to, at = 0 }: Packet, offset = 0): string =>
 function isSearchable(write: readonly Packet[], data: string): boolean {
   if (CONTROL.test(data) || !isUtf8(Buffer.from(data, 'latin1'))) return false;
   if (knownSecrets().masker.isHiddenIn(data)) return false;
-  return write.length === 1 || maskUncut(data) === write.map((each) => maskUncut(each.data)).join('');
+  const masked = (text: string): string => hideSeen(maskInput(text));
+  return write.length === 1 || masked(data) === write.map((each) => masked(each.data)).join('');
 }
 
 /**

@@ -27,10 +27,11 @@ export interface Occurrence {
 }
 
 /**
- * Where a text may have been cut in the middle of a secret. `ellipses`: only at an ellipsis. `edges`: also where it
- * begins or ends, as a TCP segment does, and where a line or a quotation does.
+ * Where a text may have been cut in the middle of a secret. `ellipses`: only at an ellipsis. `distinctive`: also around
+ * a fragment that cannot be chance. `edges`: also where the text begins or ends, as a TCP segment does, and where a line or
+ * a quotation does.
  */
-export type Cuts = 'ellipses' | 'edges';
+export type Cuts = 'ellipses' | 'distinctive' | 'edges';
 
 /** The number of characters by which the index finds candidates. */
 const GRAM = 4;
@@ -112,7 +113,7 @@ export class SecretFinder {
         const found = { secret, start, end: start + length, offset };
         if (
           isBetter(found, best) &&
-          (isWhole(found) || isCut(found, text, cuts) || (cuts === 'edges' && isDistinctive(found, text)))
+          (isWhole(found) || isCut(found, text, cuts) || (cuts !== 'ellipses' && isDistinctive(found, text)))
         )
           best = found;
       }

@@ -72,7 +72,7 @@ export function maskText(text: string): string {
 
 /** Masks a text that nothing has cut. Its last word stays, even if a secret begins with that word. */
 export function maskUncut(text: string): string {
-  return hideSeen(maskInput(text));
+  return hideSeen(knownSecrets().masker.mask(text, 'distinctive'));
 }
 
 /** Masks a value before a report cuts or folds it, after which neither a secret nor its name may be recognisable. */

@@ -89,3 +89,17 @@ it('keeps the name of a route that ends with the first word of a secret, and mas
   expect(system).toContain("/reset-password'");
   expect(system).not.toContain('password-of-ann');
 });
+
+it('keeps a distinctive part of a secret out of the system', () => {
+  const part = '9fK2mQ7xLp4Zr8Tb3Vw6Yh1N';
+  const directory = temporaryProject({ 'package.json': {}, '.env': `API_KEY=key_of_${part}` });
+  useSecretsOf(directory);
+  onTestFinished(() => useSecretsOf(process.cwd()));
+  const workload = { client: {}, requests: [{ url: `/lookup/${part}` }] };
+  const leftOut = [{ route: `GET /keys/${part}`, cause: '' }];
+  write(
+    { ...guessService(directory), start: 'node .', workload, leftOut },
+    { directory, progress: NO_PROGRESS },
+  );
+  expect(readFileSync(join(directory, 'lockstep/system.ts'), 'utf8')).not.toContain(part);
+});
