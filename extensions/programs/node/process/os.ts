@@ -68,7 +68,7 @@ export const os = {
   totalmem: (): number => 2 * GIB,
   type: (): string => 'Linux',
   // A machine has booted before its first program starts.
-  uptime: (): number => 1 + Math.floor(program().kernel.now / 1e6),
+  uptime: (): number => Math.max(1, Math.floor(program().kernel.now / 1e6)),
   userInfo,
   version: (): string => '#1 SMP',
 };
