@@ -160,7 +160,7 @@ export async function recordTests(
         if (requests.length === 0)
           throw new CommandError(
             'usage',
-            `no HTTP request was recorded from '${line}' (${outcome.failure ?? 'exit code 0'})`,
+            `no HTTP request was recorded from '${line}' (${outcome.wasIdle ? 'ended once it was idle' : (outcome.failure ?? 'exit code 0')})`,
             {
               notes: [
                 ...notes.concat(lossNote ?? []),

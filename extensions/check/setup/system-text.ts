@@ -107,7 +107,12 @@ export function systemText(guess: Guess, credentials: Variables = {}): string {
         : `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
     ...(untested.length === 0
       ? []
-      : ['  // The tests reach these routes, but no seed does.', '  untested: [', ...untested, '  ],']),
+      : [
+          '  // The tests reach these routes, but no seed is seen to do what they do.',
+          '  untested: [',
+          ...untested,
+          '  ],',
+        ]),
     '});',
     '',
   ].join('\n');

@@ -1,24 +1,41 @@
 import { isDeepStrictEqual } from 'node:util';
 import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
-import type { HttpResponse } from '../../../programs/api/simulation.ts';
+import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
+import { ANY_TABLE } from '../../../programs/calls/protocols/protocol.ts';
+import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
 import { isRead } from './trial.ts';
 import type { Calls, Success } from './trial.ts';
 import type { Route } from './workload.ts';
 
 /**
- * The routes whose effect a trial has shown. They have committed a statement, or another request has used their response.
- * A statement that reads commit too, such as the renewal of a session, shows nothing.
+ * The routes whose effect a trial has shown. They have committed a statement, or lead to credentials that the service has
+ * accepted. A statement that reads commit too, such as the renewal of a session, shows nothing.
  */
 export function effectiveIn(successes: readonly Success[]): readonly Route[] {
-  const ofReads = new Set(successes.flatMap(({ request, commits }) => (isRead(request) ? commits : [])));
-  const isUsed = ({ request: { as }, route }: Success): boolean =>
-    as !== undefined &&
-    successes.some(
-      (other) =>
-        other.route !== route && fieldsNeededBy(other.request).some((field) => field.startsWith(`${as}.`)),
-    );
-  const hasCommitted = ({ commits }: Success): boolean => commits.some((each) => !ofReads.has(each));
-  return successes.filter((each) => hasCommitted(each) || isUsed(each)).map(({ route }) => route);
+  const ofReads = new Set(
+    successes
+      .flatMap(({ request, commits }) => (isRead(request) ? commits : []))
+      .map(({ pattern }) => pattern),
+  );
+  const suppliersOf = (requests: readonly HttpRequest[]): readonly Success[] => {
+    const names = new Set(requests.flatMap(fieldsNeededBy).map((field) => field.split('.')[0]));
+    return successes.filter(({ request }) => names.has(request.as));
+  };
+  const logins = suppliersOf(successes.map(({ request: { headers = {} } }) => ({ url: '', headers })));
+  const signUps = suppliersOf(logins.map(({ request }) => request));
+  const writers = successes.filter(({ commits }) => commits.some(({ pattern }) => !ofReads.has(pattern)));
+  return [...writers, ...logins, ...signUps].map(({ route }) => route);
+}
+
+/** The tables that a route has changed in the tests, and never in a trial. A deletion may cascade to any table. */
+export function tablesMissedBy(route: Route, successes: readonly Success[]): readonly string[] {
+  const own = successes.filter((each) => each.route === route);
+  const commits = own.flatMap((each) => each.commits);
+  const written = new Set(commits.flatMap(({ tables }) => tables));
+  const isOpenEnded = written.has(ANY_TABLE) || commits.some(({ pattern }) => /^delete\b/i.test(pattern));
+  return own.length === 0 || isOpenEnded
+    ? []
+    : route.tables.filter((name) => !written.has(plainTableName(name)));
 }
 
 /**

@@ -8,12 +8,20 @@ export interface Call {
   readonly isAnonymous?: true;
 }
 
+/** A write that a server has committed. */
+export interface Commit {
+  readonly node: string;
+  /** The statement without its values. */
+  readonly pattern: string;
+  readonly tables: readonly string[];
+}
+
 /** A request of a trial that has succeeded. */
 export interface Success {
   readonly route: Route;
   readonly request: HttpRequest;
-  /** The writes that were committed meanwhile, each as the server's node name, a space, and the statement without values. */
-  readonly commits: readonly string[];
+  /** The writes that were committed meanwhile, apart from those of a login. */
+  readonly commits: readonly Commit[];
 }
 
 /** Work that yields one request at a time, and is resumed with its response. */
@@ -37,7 +45,7 @@ export class Trial {
   /** The write after which the client could not authenticate, with the status that shows it. The trial must end there. */
   lockOut: { readonly route: Route; readonly status: number } | null = null;
   /** The writes that have been committed since the last request was sent. Its runner adds them. */
-  commits: string[] = [];
+  commits: Commit[] = [];
   readonly successes: Success[] = [];
   private readonly draft: Draft;
   private readonly working = new Map<Route, HttpRequest>();
@@ -48,6 +56,9 @@ export class Trial {
   private readonly pending = new Map<Route, HttpRequest>();
   /** A request that has succeeded, and that shows whether the client can still authenticate. */
   private witness: Call | null = null;
+  private loginCommits: readonly Commit[] = [];
+  /** The client logs in before its first request, and after each response with the status 401. */
+  private willLogIn = true;
 
   constructor(draft: Draft) {
     this.draft = draft;
@@ -58,6 +69,7 @@ export class Trial {
     const { client } = this.draft;
     const login = client.login && ({ request: client.login, isAnonymous: true } as const);
     if (login !== undefined && isSuccess(yield login)) this.witness = login;
+    this.loginCommits = [...this.commits];
     const waiting = new Set<Route>();
     for (const route of this.rounds(waiting)) {
       let hasWritten = yield* this.attempt(route);
@@ -83,7 +95,7 @@ export class Trial {
   isIdle(route: Route): boolean {
     const own = this.successes.filter((each) => each.route === route);
     const hasWritten = ({ commits }: Success): boolean =>
-      route.writesTo.every((node) => commits.some((each) => each.startsWith(`${node} `)));
+      route.writesTo.every((node) => commits.some((each) => each.node === node));
     return own.length > 0 && !own.some(hasWritten);
   }
 
@@ -124,10 +136,9 @@ export class Trial {
 
   private *succeeds(route: Route, request: HttpRequest): Calls<boolean> {
     this.pending.set(route, request);
-    this.commits = [];
-    let response = yield { request };
+    let response = yield* this.send(request);
     // The client now logs in again. The witness may have ended its session.
-    if (response.status === 401 && this.witness?.isAnonymous === true) response = yield { request };
+    if (response.status === 401 && this.witness?.isAnonymous === true) response = yield* this.send(request);
     this.pending.delete(route);
     if (isSuccess(response)) this.successes.push({ route, request, commits: [...this.commits] });
     if (isSuccess(response)) return true;
@@ -136,5 +147,17 @@ export class Trial {
     if (!isRejection(response)) this.failing.getOrInsert(route, request);
     else if (this.rejections.get(route)?.status === undefined) this.rejections.set(route, response);
     return false;
+  }
+
+  /** Sends a request as the client, and leaves only its own writes in {@link commits}. */
+  private *send(request: HttpRequest): Calls<HttpResponse> {
+    this.commits = [];
+    const response = yield { request };
+    for (const { pattern } of this.willLogIn ? this.loginCommits : []) {
+      const at = this.commits.findIndex((each) => each.pattern === pattern);
+      if (at >= 0) this.commits.splice(at, 1);
+    }
+    this.willLogIn = statusOf(response) === 401;
+    return response;
   }
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../programs/api/simulation.ts';
 import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
 import { START_MICROS } from '../first-start.ts';
-import { compareReads, effectiveIn } from './effects.ts';
+import { compareReads, effectiveIn, tablesMissedBy } from './effects.ts';
 import { Trial, isRead } from './trial.ts';
 import type { Call, Calls } from './trial.ts';
 import { workloadOf } from './workload.ts';
@@ -82,6 +82,11 @@ export async function tryDraft(system: DefinedSystem, draft: Draft, origin: stri
   const hasLostAllWrites = writes.length > 0 && writes.every((route) => causes.has(route));
   const kept = draft.routes.filter((route) => !isRead(route.forms[0]) && !causes.has(route));
   for (const route of await withoutEffect(kept, trial, system, origin)) causes.set(route, NO_EFFECT);
+  for (const route of kept) {
+    const missed = tablesMissedBy(route, trial.successes).join(' and ');
+    const cause = `No statement of it writes to ${missed}, which it changed in the tests. If a trigger or a procedure does, remove it from that list.`;
+    if (missed !== '') causes.set(route, cause);
+  }
   return {
     workload: workloadOf(draft, requests),
     leftOut: [...causes].map(([route, cause]) => ({ route: nameOf(route), cause })),
@@ -156,7 +161,11 @@ function runCalls(
     };
     const writes = trackCalls(({ committed, server }) => {
       for (const { operation } of committed)
-        trial?.commits.push(`${world.view.name(server)} ${patternOf(operation)}`);
+        trial?.commits.push({
+          node: world.view.name(server),
+          pattern: patternOf(operation),
+          tables: operation.writes,
+        });
     });
     const world = createWorld({ ...spec, properties: [], watch: () => ({ ...writes, onRespond }) });
     const continues = (): boolean => {

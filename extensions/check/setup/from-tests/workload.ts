@@ -32,6 +32,8 @@ export interface Route {
   readonly before: RecordedState | null;
   /** The databases that it has changed in the tests, by node name. */
   readonly writesTo: readonly string[];
+  /** The SQL tables that it has changed there. */
+  readonly tables: readonly string[];
   /** Why no workload can send it. */
   readonly obstacle?: string | undefined;
 }
@@ -149,6 +151,7 @@ function routesOf(
         ),
         before: each.recorded.before,
         writesTo: changes.map(([node]) => node),
+        tables: changes.flatMap(([node, tables]) => (each.recorded.after?.[node]?.schema ? tables : [])),
         obstacle: obstacleTo(each, request),
       };
     });
