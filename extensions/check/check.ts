@@ -207,7 +207,7 @@ async function searched(
       system: loaded.path,
       source,
       requests: steps.length,
-      cutShort: recording?.exitCode === null ? NO_EXIT : recording?.cutShort,
+      cutShort: recording?.cutShort ?? (recording?.exitCode === null ? NO_EXIT : undefined),
       ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
       ...results.report(dispatcher.whyLeft),

@@ -56,10 +56,14 @@ describe('the statements of PostgreSQL', () => {
     hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app' || role === null),
     isOriginalRole: (role: string) => role === 'app' || role === 'admin',
     createsRole() {},
+    get harmfulRoutines() {
+      return new Map();
+    },
     originalThatKeeps: (role: string) => Promise.resolve(role === 'app' ? 'shop' : null),
     passedOn,
   };
-  const rewrite = async (sql: string): Promise<string> => (await rewriteBatch(sql, POSTGRES, context)).sql;
+  const rewrite = async (sql: string): Promise<string> =>
+    (await rewriteBatch(sql, POSTGRES, { ...context })).sql;
   const rewritten = [
     'DROP DATABASE IF EXISTS "§Shop" WITH (FORCE)',
     '/* /* */ a */ create database §a template = §b; drop /**/ database §c',
@@ -122,6 +126,8 @@ describe('the statements of PostgreSQL', () => {
     "copy items to '/exports/items.csv'",
     "select lo_export(1, '/exports/a')",
     "do $$ begin if true then copy items to '/exports/items.csv'; end if; end $$",
+    "create procedure public.p() as $$ copy items to '/exports/a' $$; call p()",
+    "create function f() as $$ select lo_export(1, '/a') $$; create function g() as $$ select f() $$; select g()",
     'alter system reset all',
     "select pg_drop_replication_slot('a')",
     'revoke all on tablespace t from a',
@@ -182,6 +188,10 @@ describe('the statements of PostgreSQL', () => {
       ['lo_export() (if its routine was called)'],
     ],
     ["create procedure p() as $$ copy items to '/a' $$", [expect.stringMatching(/^COPY.*routine/)]],
+    [
+      "create procedure p() as $$ copy items to '/a' $$; drop procedure p()",
+      [expect.stringMatching(/^COPY/)],
+    ],
     ["copy (select * from items where id similar to 'a%') to stdout", []],
     ['checkpoint; grant execute on function pg_promote(boolean, integer) to a', []],
     ['alter role a in database b reset all; drop user mapping for a server s', []],
@@ -281,7 +291,6 @@ describe('the statements of MariaDB', () => {
     "purge binary logs to 'a'",
     'flush tables with read lock',
     "select 1 into outfile '/exports/a'",
-    'kill 7',
     'set persist max_connections = 200',
     'set a = 1, global b = 2',
     'set @a = 1, @@GLOBAL.b := 2',

@@ -19,7 +19,7 @@ const VERBS = [
 /** These words are verbs only at the start, because each may also name a column. */
 const FIRST_WORD =
   'grant|revoke|install|uninstall|kill|shutdown|restart|flush|reset|purge|binlog|backup|clone';
-const HARMLESS = /(?:USER|ROLE|PASSWORD|GRANT|REVOKE|INDEX|XA PREPARE)$/;
+const HARMLESS = /(?:USER|ROLE|PASSWORD|GRANT|REVOKE|INDEX|XA PREPARE|KILL)$/;
 const HARMLESS_VARIABLE = /^(?:log_bin_trust_function_creators|max_connections|max_allowed_packet)$/;
 
 /** Names the command in a statement whose effect would be outside its database. */

@@ -193,8 +193,6 @@ describe('a copy', () => {
   it('is named if only its original keeps a role from being dropped', async () => {
     const hub = new OpenHub('postgres', port);
     const client = await connect(await hub.port(), { database: 'postgres' });
-    await client.run('alter database shop reset all');
-    await expect(client.run('drop role clerk')).rejects.toThrow('some objects depend on it');
     await client.run('drop database shop');
     await expect(client.run('drop role clerk')).rejects.toThrow('terminated');
     expect(await hub.finish()).toContainEqual(

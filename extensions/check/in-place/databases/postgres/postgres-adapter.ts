@@ -155,8 +155,9 @@ export class PostgresAdapter implements DatabaseAdapter {
         !isDisposable && databases.hasSharedObjects({ address: client.address, role }, name, as),
       originalThatKeeps: async (name) =>
         isDisposable ? null : databases.originalThatKeeps(client, role, name),
-      isOriginalRole: (name) => databases.originalRoles.has(name),
-      createsRole: (name) => void databases.createdRoles.add(name),
+      isOriginalRole: (name) => databases.originalRoles.has(truncated(name)),
+      createsRole: (name) => void databases.createdRoles.add(truncated(name)),
+      harmfulRoutines: databases.harmfulRoutines,
       passedOn: (...command) => guard.passedOn(...command),
     };
   }
@@ -197,4 +198,9 @@ async function verifyDatabase(server: Peer, name: string): Promise<void> {
   const actual = await firstValue(server, 'select current_database()');
   if (actual !== name)
     throw new CopyRefusal(`a login to the copy has reached the database ${actual}`, POOLER_ADVICE);
+}
+
+/** The server keeps only the first 63 bytes of a name. */
+function truncated(name: string): string {
+  return name.slice(0, new TextEncoder().encodeInto(name, new Uint8Array(63)).read);
 }

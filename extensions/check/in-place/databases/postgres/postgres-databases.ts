@@ -21,6 +21,7 @@ export class PostgresDatabases {
   originalRoles: ReadonlySet<string> = new Set();
   /** The roles in the tests' CREATE ROLE. New ones end with the copies, because the next run could not change them. */
   readonly createdRoles = new Set<string>();
+  readonly harmfulRoutines = new Map<string, string>();
   private readonly context: ServerContext;
   /** Copies are made one at a time, because PostgreSQL cannot copy a database in which another session is open. */
   private readonly queue = new TaskQueue();

@@ -31,6 +31,8 @@ export interface PostgresContext {
   isOriginalRole(role: string): boolean;
   /** Records a role that the tests create. */
   createsRole(role: string): void;
+  /** The routines that the tests have defined with a command that is not harmless, each with that command. */
+  readonly harmfulRoutines: Map<string, string>;
   /** Records code that may raise an error because it sees the name of the copy. */
   guardsOnName(): void;
   /** Records a statement that affects the whole server, and throws unless it is harmless. */
@@ -109,9 +111,14 @@ class BatchRewrite {
   private async passOn(statement: Statement): Promise<void> {
     const { context, newRoles } = this;
     if (statement.is('end|else|elsif|elseif|when|exception')) newRoles.clear();
+    for (const [name, harmful] of context.harmfulRoutines)
+      if (!statement.hasVerb(ROUTINE) && !statement.is('drop|alter|comment|grant|revoke'))
+        if (callsOf(statement, new RegExp(`^${RegExp.escape(name)}$`)).length > 0)
+          context.passedOn(harmful, false);
     const command = serverWideCommand(statement);
     if (command === undefined || TRACELESS.test(command)) return;
-    if (statement.hasVerb(ROUTINE)) return context.passedOn(inRoutine(command), true);
+    if (statement.hasVerb(ROUTINE))
+      return this.contextOfRoutine(statement).passedOn(command, HARMLESS.test(command));
     for (const at of statement.afterEach('create role|user|group'))
       if (statement.isName(at)) {
         newRoles.add(statement.value(at));
@@ -124,12 +131,26 @@ class BatchRewrite {
         (context.isOriginalRole(statement.value(at)) && !newRoles.has(statement.value(at))),
     );
     if (original === undefined) return context.passedOn(command, roles.length > 0 || HARMLESS.test(command));
-    if (!statement.is('set|reset', original + 1))
+    const copy = await context.forLookup(context.database);
+    if (!statement.is('set|reset', original + 1) || copy === context.database)
       return context.passedOn(`${command} for the existing role ${statement.value(original)}`, false);
     // A role can have settings for a single database, which end with that database.
     const { text } = statement.token(original);
-    const copy = quoteIdentifier(await context.forLookup(context.database));
-    this.replacements.set(statement.token(original), `${text} in database ${copy}`);
+    this.replacements.set(statement.token(original), `${text} in database ${quoteIdentifier(copy)}`);
+  }
+
+  /** The context of the code in a routine, which has no effect until a statement calls it. */
+  private contextOfRoutine(definition: Statement): PostgresContext {
+    const { context } = this;
+    const [start = 0] = definition.afterEach(ROUTINE);
+    return {
+      ...context,
+      createsRole() {},
+      passedOn(command, isHarmless) {
+        if (!isHarmless) context.harmfulRoutines.set(definition.name(definition.lastPart(start)), command);
+        context.passedOn(inRoutine(command), true);
+      },
+    };
   }
 
   private async rename(statement: Statement, at: number, mapping: 'forChange' | 'forLookup'): Promise<void> {
@@ -199,8 +220,7 @@ class BatchRewrite {
   private async rewriteCode(statement: Statement): Promise<void> {
     const { syntax } = statement;
     const hasBody = statement.hasVerb('do') || statement.hasVerb(ROUTINE);
-    const passedOn = (command: string): void => this.context.passedOn(inRoutine(command), true);
-    const context = statement.hasVerb(ROUTINE) ? { ...this.context, passedOn } : this.context;
+    const context = statement.hasVerb(ROUTINE) ? this.contextOfRoutine(statement) : this.context;
     const isCode = (at: number, { kind }: Token): boolean =>
       kind === 'string' && (hasBody ? !statement.is('default|=', at - 1) : isExecuted(statement, at));
     for (const at of statement.positions(isCode)) {
