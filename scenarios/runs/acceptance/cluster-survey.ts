@@ -136,6 +136,16 @@ export class ClusterSurvey implements ClusterMonitor {
     this.members = this.state(member)?.raft.configuration.members ?? [];
   }
 
+  /** Returns the leader if the last heartbeat that a quorum has acknowledged is older than a duration. */
+  leaderWithoutContactFor(duration: Micros): Obstacle | null {
+    const node = this.currentLeader();
+    const role = node < 0 ? undefined : this.state(node)?.raft.role;
+    if (role?.kind !== 'leader') return null;
+    return this.view.localClock(node) - Math.max(role.quorumSentAt, role.electedAt) > duration
+      ? { nodes: [node], what: `${this.view.name(node)} has not heard from a quorum since the faults` }
+      : null;
+  }
+
   /** Returns a client that still has operations. */
   waitingClient(): Obstacle | null {
     const { view } = this;

@@ -1,7 +1,7 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Goal } from '../../../sim/checks/property/acceptance-result.ts';
 import type { Routine } from '../../../sim/world/spec/acceptance.ts';
-import { everywhereWithin } from '../../properties/bounds.ts';
+import { everywhereWithin, leaseSlack } from '../../properties/bounds.ts';
 import { LogGrowth } from '../../properties/recovery/settled.ts';
 import { powerOff } from './phase.ts';
 import type { Phase } from './phase.ts';
@@ -63,6 +63,7 @@ export function* recover(phase: Phase): Routine<boolean> {
   const arrivedBy = Math.max(...kinds.map((kind) => controls.arrivedBy(kind)));
   const within = Math.max(0, arrivedBy - view.now) + bounds.election + requests + settlingTime(phase);
   const growth = new LogGrowth(everywhereWithin(context));
+  const start = view.now;
   yield* phase.steps.reach({ name: 'recovery', description: 'the recovery', within }, () => {
     // Requests and messages from the time of the faults can still form a cluster, or change the voters.
     for (const node of cluster.rivals()) powerOff(phase, node);
@@ -70,7 +71,13 @@ export function* recover(phase: Phase): Routine<boolean> {
       for (const node of minority.splice(0)) controls.start(node);
     if (view.now <= arrivedBy)
       return { nodes: [], what: 'a request from the time of the faults is still in flight' };
-    return cluster.whyNotReady(growth) ?? cluster.waitingClient() ?? cluster.forwardingNode();
+    return (
+      // A fault that has ended can still depose the leader, until a quorum has acknowledged a later heartbeat.
+      cluster.leaderWithoutContactFor(Math.max(view.now - start, leaseSlack(context))) ??
+      cluster.whyNotReady(growth) ??
+      cluster.waitingClient() ??
+      cluster.forwardingNode()
+    );
   });
   cluster.updateMembers();
   return cluster.leader >= 0;
