@@ -47,8 +47,11 @@ it('a module that extends the built-in cluster runs the default scenario under i
 
 it('a module that extends the built-in cluster shrinks a failure to a scenario and a trace that name it, and that fail until it changes', async () => {
   writeFileSync(at('joins.yaml'), JOINS);
-  expect(await run('--scenario', './joins.yaml', '--seed', '1')).toBe(1);
-  const [scenario, trace] = ['reports/out/joins-1/scenario.yaml', 'reports/out/joins-1/shrunk/trace.jsonl'];
+  expect(await run('--scenario', './joins.yaml', '--seeds', '1..20', '--until-failure', '--jobs', '1')).toBe(
+    1,
+  );
+  const [folder] = /reports\/out\/joins-\d+/.exec(sandbox.stdout) ?? [];
+  const [scenario, trace] = [`${folder}/scenario.yaml`, `${folder}/shrunk/trace.jsonl`];
   expect(parse(readFileSync(at(scenario), 'utf8'))).toMatchObject({
     system: '../../../leader-online.ts',
     cluster: { nodes: 1, spares: 1 },
