@@ -15,3 +15,4 @@ export { PostgresProtocol } from '../calls/protocols/postgres.ts';
 export type { Protocol, Reply, Unit } from '../calls/protocols/protocol.ts';
 export { RedisProtocol } from '../calls/protocols/redis.ts';
 export { plainTableName, sqlOperation } from '../calls/protocols/sql.ts';
+export { ANY_TABLE } from '../calls/protocols/protocol.ts';

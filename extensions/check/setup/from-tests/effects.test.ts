@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { effectiveIn, tablesMissedBy } from './effects.ts';
 import { Trial } from './trial.ts';
 
-const routeOf = (request, more = {}) => ({
+const routeOf = (request: object, more = {}) => ({
   forms: [request],
   asOtherUser: [],
   writesTo: [],
   tables: [],
   ...more,
 });
-const success = (request, commits = []) => ({ route: routeOf(request), request, commits });
+const success = (request: object) => ({ route: routeOf(request), request, commits: [] });
 const commit = (verb: string, table: string) => ({
   node: 'db',
   pattern: `${verb} ${table}`,

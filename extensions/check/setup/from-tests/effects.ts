@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { fieldsNeededBy } from '../../../programs/api/simulation.ts';
 import type { HttpRequest, HttpResponse } from '../../../programs/api/simulation.ts';
-import { ANY_TABLE } from '../../../programs/calls/protocols/protocol.ts';
-import { plainTableName } from '../../../programs/calls/protocols/sql.ts';
+import { ANY_TABLE, plainTableName } from '../../../programs/api/calls.ts';
 import { isRead } from './trial.ts';
 import type { Calls, Success } from './trial.ts';
 import type { Route } from './workload.ts';
