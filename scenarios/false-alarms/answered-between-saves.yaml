@@ -5,6 +5,7 @@
 # npm run sim -- --scenario ./scenarios/false-alarms/answered-between-saves.yaml --seed 262735291587892
 name: answered-between-saves
 summary: a leader answers a request between two saves of the step that carries it out
+seed: 262735291587892
 system: controllers
 cluster:
   nodes: 3
