@@ -11,6 +11,8 @@ export const KEEPER = `
 const [fs, net] = [require('node:fs'), require('node:net')];
 ${REFUSAL_WATCH}
 process.title = 'lockstep-view';
+// Node withholds the event 'disconnect' for as long as a socket that it has sent is not acknowledged.
+setInterval(() => process.connected || process.exit(), 100);
 process.on('disconnect', () => process.exit()).on('message', ({ id, listen, connect, write }) => {
   const reply = (handle, sent) => process.send({ id }, handle, sent);
   const fail = (error) => process.send({ id, error: { message: error.message, code: error.code } });
