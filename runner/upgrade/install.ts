@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ProgramError } from '../../platform/programs/program-error.ts';
-import type { ScriptView } from '../../platform/programs/script-view.ts';
+import type { ScriptProcess, ScriptView } from '../../platform/programs/script-view.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
 import type { PackageManager } from '../../reports/package-manager.ts';
@@ -165,10 +164,10 @@ async function failureOf(
 ): Promise<string | null> {
   // On Windows, package managers are shell scripts. No argument comes from the user.
   const options = { cwd, env, shell: process.platform === 'win32' };
-  const child = view?.spawn(argv, options) ?? spawn(argv[0], argv.slice(1), options);
+  const child: ScriptProcess = view?.spawn(argv, options) ?? spawn(argv[0], argv.slice(1), options);
   child.stdin?.end();
   const outputs = [child.stdout, child.stderr].map(async (stream) => stream && text(stream));
-  const [code] = (await once(child, 'close').catch((error: Error) => [error])) as [unknown];
+  const code = await new Promise((end) => void child.on('close', end).on('error', end));
   return code === 0 ? null : code instanceof Error ? code.message : (await Promise.all(outputs)).join('\n');
 }
 
