@@ -66,7 +66,8 @@ describe('a recording', () => {
     });
     const failed = vi.fn();
     new RecordingFile(path, failed).write(first);
-    expect([failed.mock.calls, statSync(path).size]).toEqual([[[error]], 0]);
+    expect(failed.mock.calls).toEqual([[error]]);
+    expect(statSync(path).size).toBe(0);
   });
 
   it('drops a line truncated by a crash, and continues with the next process start', async () => {
