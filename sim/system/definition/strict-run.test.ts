@@ -52,7 +52,7 @@ it('finds a saved typed array that has changed, when the node of a quick run res
   const start = (...values: unknown[]) => (values.at(-1) as Outbox<ProcessTypes>).save({ bytes });
   const nodes = spec.system.nodes.map((node) => ({ ...node, process: { timers: [], start } }));
   const frozen = withFrozenEffects({ ...spec, system: { ...spec.system, nodes } } as typeof spec);
-  const { process } = frozen.system.nodes[0]!;
+  const { process } = frozen.system.nodes[0] ?? expect.unreachable();
   process.start(0, null, 1, 0, out);
   bytes.fill(1);
   expect(() => process.start(0, { bytes }, 2, 1, out)).toThrow('A typed array from a was changed');
